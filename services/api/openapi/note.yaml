@@ -121,7 +121,7 @@ paths:
       operationId: updateNote
       summary: Change title, body or tags (editor); at least one
       description: Needs `If-Match`, unless the request has `previous` and no `body`.
-      parameters: [{ $ref: "#/components/parameters/IfMatch" }]
+      parameters: [{ $ref: "#/components/parameters/IfMatch" }, { $ref: "#/components/parameters/ShowWithheld" }]
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NoteChange" } } }
@@ -427,7 +427,7 @@ paths:
     post:
       operationId: restoreRevision
       summary: Make the note what it was at a version, as a new version (editor)
-      parameters: [{ $ref: "#/components/parameters/IfMatch" }]
+      parameters: [{ $ref: "#/components/parameters/IfMatch" }, { $ref: "#/components/parameters/ShowWithheld" }]
       responses:
         "200":
           description: The note.
@@ -463,6 +463,7 @@ paths:
         Merges an edit of an older version with everybody's later ones. Several edits can make one version, and then stand in its list in their
         order. The same key again is answered and changes nothing.
       parameters:
+        - $ref: "#/components/parameters/ShowWithheld"
         - name: Prefer
           in: header
           description: "`return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket."
@@ -493,7 +494,7 @@ paths:
         Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one
         becomes a suggestion. If that cannot be made, nothing is saved. Edits whose keys are in a version after
         `version`, or among the caller's last keys in older versions, are not made again.
-      parameters: [{ $ref: "#/components/parameters/TypedAt" }]
+      parameters: [{ $ref: "#/components/parameters/TypedAt" }, { $ref: "#/components/parameters/ShowWithheld" }]
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/LateChange" } } }
@@ -561,6 +562,7 @@ paths:
       operationId: acceptSuggestion
       summary: Make the edit that a thread suggests, and resolve the thread (editor)
       description: A second request changes nothing. If the words have changed meanwhile, the answer is 409 `words-changed`.
+      parameters: [{ $ref: "#/components/parameters/ShowWithheld" }]
       responses:
         "200":
           description: The thread.
@@ -1040,6 +1042,11 @@ components:
       in: header
       description: The ETag of the version the change was made to. A change of text needs one; `*` does not do.
       schema: { type: string }
+    ShowWithheld:
+      name: showWithheld
+      in: query
+      description: Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+      schema: { type: boolean }
     IdempotencyKey:
       name: Idempotency-Key
       in: header

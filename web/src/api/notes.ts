@@ -153,7 +153,8 @@ export function notesApi(send: Send) {
       send<Thread>(`${at(id)}/threads`, { method: 'POST', body: thread }),
     resolveThread: (id: string, thread: string, resolved: boolean) =>
       send<Thread>(`${at(id)}/threads/${thread}`, { method: 'PATCH', body: { resolved } }),
-    acceptSuggestion: (id: string, thread: string) => send<Thread>(`${at(id)}/threads/${thread}/accept`, { method: 'POST' }),
+    acceptSuggestion: (id: string, thread: string, showWithheld?: true) =>
+      send<Thread>(`${at(id)}/threads/${thread}/accept`, { method: 'POST', query: { showWithheld } }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
     reply: (id: string, thread: string, comment: { id: string; body: string }) =>
       send<Thread>(`${at(id)}/threads/${thread}/comments`, { method: 'POST', body: comment }),
@@ -180,8 +181,12 @@ export function notesApi(send: Send) {
       send<RevisionList>(`${at(id)}/revisions`, { query: { cursor, limit: 50 }, signal }),
     revision: (id: string, version: number, signal?: AbortSignal) =>
       send<Revision>(`${at(id)}/revisions/${version}`, { signal }),
-    restoreRevision: (id: string, version: number, current: number) =>
-      send<Note>(`${at(id)}/revisions/${version}/restore`, { method: 'POST', headers: ifMatch(current) }),
+    restoreRevision: (id: string, version: number, current: number, showWithheld?: true) =>
+      send<Note>(`${at(id)}/revisions/${version}/restore`, {
+        method: 'POST',
+        headers: ifMatch(current),
+        query: { showWithheld },
+      }),
   }
 }
 

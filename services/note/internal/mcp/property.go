@@ -68,8 +68,12 @@ func (t *Tools) setProperty(ctx context.Context, actor note.Actor, in setPropert
 		return written{}, err
 	}
 	name := frontmatter.Spelling(present.Values, in.Name)
-	present, err = t.Properties.Set(ctx, actor, id, property.Change{
+	change := property.Change{
 		Name: name, Value: present.Values[name].With(in.Values), Previous: frontmatter.Value{Texts: in.Previous},
+	}
+	err = t.Trees.UnlessPublic(ctx, actor, id, func(actor note.Actor) error {
+		present, err = t.Properties.Set(ctx, actor, id, change)
+		return err
 	})
 	return written{id, present.Version}, err
 }

@@ -54,7 +54,11 @@ func (t *Tools) editNote(ctx context.Context, actor note.Actor, in editInput) (w
 	if err != nil {
 		return written{}, err
 	}
-	version, err := t.Rewrite.Edit(ctx, actor, call)
+	var version int32
+	err = t.Trees.UnlessPublic(ctx, actor, call.Note, func(actor note.Actor) error {
+		version, err = t.Rewrite.Edit(ctx, actor, call)
+		return err
+	})
 	return written{call.Note, version}, err
 }
 
@@ -68,7 +72,11 @@ func (t *Tools) appendToNote(ctx context.Context, actor note.Actor, in appendInp
 	if err != nil {
 		return written{}, err
 	}
-	version, err := t.Rewrite.Append(ctx, actor, id, in.Text)
+	var version int32
+	err = t.Trees.UnlessPublic(ctx, actor, id, func(actor note.Actor) error {
+		version, err = t.Rewrite.Append(ctx, actor, id, in.Text)
+		return err
+	})
 	return written{id, version}, err
 }
 

@@ -42,6 +42,8 @@ type Actor struct {
 	Guest *Guest
 	// Assistant means that the person's assistant acts for them.
 	Assistant bool
+	// MayShowWithheld allows edits that show visitors what public links have left out so far.
+	MayShowWithheld bool
 	// Restrictions are those of the API token.
 	Restrictions Restrictions
 }

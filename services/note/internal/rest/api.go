@@ -109,7 +109,9 @@ func incoming(ctx context.Context) (*gin.Context, context.Context, note.Actor) {
 	if !ok {
 		panic("rest: a route without authentication")
 	}
-	return c, c.Request.Context(), param.Actor(who)
+	actor := param.Actor(who)
+	actor.MayShowWithheld = c.GetBool(mayShowWithheldKey)
+	return c, c.Request.Context(), actor
 }
 
 // unreadable answers a request that the generated code could not parse.

@@ -58,7 +58,8 @@ func (a *API) Handler() http.Handler {
 	engine.POST(mcpPath, gin.WrapH(a.MCP))
 
 	countLimits := problem.CountLimits(a.Telemetry, "notes", "storage")
-	strict := noterest.NewStrictHandlerWithOptions(a, nil, noterest.StrictGinServerOptions{
+	guards := []noterest.StrictMiddlewareFunc{a.keepWithheld}
+	strict := noterest.NewStrictHandlerWithOptions(a, guards, noterest.StrictGinServerOptions{
 		RequestErrorHandlerFunc: unreadable,
 		HandlerErrorFunc: func(c *gin.Context, err error) {
 			countLimits(c.Request.Context(), err)

@@ -47,8 +47,11 @@ func (d Directory) Person(ctx context.Context, workspace note.WorkspaceID, id no
 }
 
 // Publishers implements tree.Links.
-func (d Directory) Publishers(ctx context.Context, workspace note.WorkspaceID, ids []string) (map[note.ID][]note.PersonID, error) {
-	res, err := d.client.ListPublishers(ctx, connect.NewRequest(&userv1.ListPublishersRequest{WorkspaceId: string(workspace), NoteIds: ids}))
+func (d Directory) Publishers(
+	ctx context.Context, workspace note.WorkspaceID, ids []string, itself note.ID,
+) (map[note.ID][]note.PersonID, error) {
+	req := &userv1.ListPublishersRequest{WorkspaceId: string(workspace), NoteIds: ids, Itself: string(itself)}
+	res, err := d.client.ListPublishers(ctx, connect.NewRequest(req))
 	if err != nil {
 		return nil, err
 	}

@@ -54,7 +54,7 @@ func (t Trees) Preview(ctx context.Context, actor note.Actor, id note.ID, to Tar
 	if err != nil {
 		return p, err
 	}
-	p.Public, err = t.anyPublished(ctx, actor.Workspace, entered)
+	p.Public, err = t.anyPublished(ctx, actor.Workspace, entered, "")
 	return p, err
 }
 

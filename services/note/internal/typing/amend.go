@@ -15,6 +15,7 @@ import (
 	"noteworks.dev/services/note/internal/mention"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/withheld"
 )
 
 // Amendment is an edit of the present text that nobody typed: an accepted suggestion, an assistant's work, or a
@@ -87,6 +88,9 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	}
 	if len(l.Body) > note.MaxBody {
 		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
+	}
+	if !actor.MayShowWithheld && withheld.Shown(l.before.body, l.Body) {
+		return happened, withheld.ErrWouldShow
 	}
 	happened = change.Changed{Body: &l.Body, Before: l.before.body, Roles: map[note.PersonID]note.Role{}}
 	author, nothing := string(actor.Person), edit.Replace(a.Change.Len(), 0, 0, "")

@@ -1,7 +1,9 @@
 package typing
 
 import (
+	"cmp"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,8 +12,10 @@ import (
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/collision"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/withheld"
 )
 
 // typed is an edit with its author and the time of its arrival.
@@ -20,6 +24,8 @@ type typed struct {
 
 	By note.PersonID
 	At time.Time
+	// MayShowWithheld is that of the actor.
+	MayShowWithheld bool
 }
 
 // merger makes one version of a note's text from the edits that arrive together.
@@ -75,6 +81,9 @@ func (m *merger) Add(t typed) error {
 	if err != nil {
 		return err
 	}
+	if !t.MayShowWithheld && withheld.Shown(m.Note.Body, body) {
+		return withheld.ErrWouldShow
+	}
 	if err := m.Remaining.Check(note.Usage{Bytes: int64(len(body) - len(m.body))}); err != nil {
 		return err
 	}
@@ -84,12 +93,11 @@ func (m *merger) Add(t typed) error {
 	if len(m.edits) == 0 || t.TypedAt.Before(m.typedAt) {
 		m.typedAt = t.TypedAt
 	}
+	before := m.Note.Body
 	m.Note.Body = body
 	m.deleted += change.Deleted()
 	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change})
-	if change.Deleted() < t.Change.Deleted() {
-		m.countTicksOnce(t, change)
-	}
+	m.mend(t, before)
 	m.Note.Viewer, m.Note.ViewerName = t.By, ""
 	if m.Note.Version == m.first {
 		m.Note.Touch(t.At)
@@ -98,21 +106,26 @@ func (m *merger) Add(t typed) error {
 	return nil
 }
 
-// countTicksOnce mends the boxes of tasks that two people have clicked at the same moment. Both have replaced the
-// box's character, so it has two now. Clients expect their edit as they have mapped it, so another edit deletes one.
-func (m *merger) countTicksOnce(t typed, made edit.Change) {
-	var doubled []edit.Replacement
-	for _, p := range made.Parts() {
-		if p.From != p.To || p.At < 2 || len(p.Text) != 1 || !strings.Contains("xX ", p.Text) {
-			continue
-		}
-		if box, _ := edit.Slice(m.Note.Body, p.At-2, p.At+2); strings.EqualFold(box, "["+p.Text+p.Text+"]") { // empty after an error
-			doubled = append(doubled, edit.Replacement{Passage: edit.Passage{From: p.At, To: p.At + 1, Words: p.Text}})
+// mend adds an edit if the last one and those that its author had not seen have broken each other's Markdown.
+func (m *merger) mend(t typed, before string) {
+	versions, _ := m.Versions.Since(cmp.Or(t.Seen, t.Version), m.first) // Add has found them
+	last := len(m.edits) - 1
+	e := collision.Edit{Change: m.edits[last].Change, Before: before, After: m.Note.Body}
+	for _, v := range append(slices.Clip(versions), edit.Version{Edits: m.edits[:last]}) {
+		for _, unseen := range v.Edits {
+			e.Unseen = append(e.Unseen, unseen.Change)
 		}
 	}
-	mended := edit.Replacing(made.NewLen(), doubled...)
-	if body, err := mended.Apply(m.Note.Body); err == nil && len(doubled) > 0 {
-		m.Note.Body, m.edits = body, append(m.edits, edit.Edit{Key: uuid.NewString(), ActorID: string(t.By), Change: mended})
+	if len(e.Unseen) == 0 {
+		return
+	}
+	change := collision.Mend(e)
+	if change.Empty() {
+		return
+	}
+	if body, err := change.Apply(e.After); err == nil && len(body) <= note.MaxBody {
+		m.Note.Body = body
+		m.edits = append(m.edits, edit.Edit{Key: uuid.NewString(), ActorID: string(t.By), Change: change})
 	}
 }
 

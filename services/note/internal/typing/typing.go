@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/note/internal/mention"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/withheld"
 )
 
 // Queue has the use cases.
@@ -55,7 +56,7 @@ func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, e Edit) 
 		return nil, err
 	}
 	one := &write{actor: actor, id: id, size: max(e.Change.Len(), e.Change.NewLen())}
-	one.typing = typed{Edit: e, By: actor.Person, At: q.db.Now()}
+	one.typing = typed{Edit: e, By: actor.Person, At: q.db.Now(), MayShowWithheld: actor.MayShowWithheld}
 	one.mentioned = mention.Candidates(e.Change.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
 		return nil, fmt.Errorf("type into note %s: %w", id, err)
@@ -82,6 +83,9 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		actor.Restrictions.Narrow(&got.Access)
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access), e.Previous.Check(&got.Access)); err != nil {
 			return err
+		}
+		if e.Body != nil && !actor.MayShowWithheld && withheld.Shown(got.Body, *e.Body) {
+			return withheld.ErrWouldShow
 		}
 		if e.Restored {
 			got.origin.source = id

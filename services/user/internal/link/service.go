@@ -174,15 +174,15 @@ func withCreator(tx *gorm.DB) *gorm.DB {
 	return tx.Select("*, (select name from people where own(workspace_id) and id = links.person_id) as by_name")
 }
 
-// Below returns the working links of notes that also show those below.
-func (l Links) Below(ctx context.Context, in tenant.ID, notes []string) ([]Link, error) {
-	return l.working(ctx, in, "note_id in ? and below", notes)
+// Below returns the working links of notes that also show those below, and all of the note itself, which may be empty.
+func (l Links) Below(ctx context.Context, in tenant.ID, notes []string, itself string) ([]Link, error) {
+	return l.working(ctx, in, "note_id in ? and (below or note_id::text = ?)", notes, itself)
 }
 
 // working returns the links with a condition that have not expired, if the workspace allows any.
-func (l Links) working(ctx context.Context, in tenant.ID, condition string, value any) ([]Link, error) {
+func (l Links) working(ctx context.Context, in tenant.ID, condition string, values ...any) ([]Link, error) {
 	return postgres.Get(ctx, l.DB, in, func(tx *gorm.DB) (all []Link, err error) {
-		err = tx.Where(condition, value).Where("expires_at is null or expires_at > ?", l.DB.Now()).Find(&all).Error
+		err = tx.Where(condition, values...).Where("expires_at is null or expires_at > ?", l.DB.Now()).Find(&all).Error
 		if err != nil || len(all) == 0 {
 			return nil, err
 		}

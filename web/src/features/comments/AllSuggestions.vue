@@ -19,7 +19,8 @@ async function decide(accept: boolean) {
   failure.value = undefined
   await props.session.flush()
   for (const thread of all) {
-    await actions.change((api, note) => (accept ? api.acceptSuggestion(note, thread) : api.resolveThread(note, thread, true)))
+    if (accept) await actions.accept(thread)
+    else await actions.change((api, note) => api.resolveThread(note, thread, true))
     const failed = actions.failure.value
     if (failed && failed.status !== 409 && failed.code !== 'thread-not-found') failure.value = failed
     if (failure.value) break

@@ -11,6 +11,7 @@ import IconButton from '@/ui/IconButton.vue'
 import { oneLine } from '@/lib/markdown/plain'
 import type { EditSession } from '@/data/saving/session'
 import { useSession } from '@/data/session/store'
+import { askingBeforeShowing } from '../sharing/withheld'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import CommentItem from './CommentItem.vue'
@@ -70,7 +71,7 @@ async function resolve(accept = false) {
   await resolving.change(async (api, id) => {
     if (!accept) return api.resolveThread(id, props.thread.id, !props.thread.resolvedAt)
     await props.session.flush()
-    return api.acceptSuggestion(id, props.thread.id)
+    return askingBeforeShowing((agrees) => api.acceptSuggestion(id, props.thread.id, agrees))
   })
   await nextTick()
   if (isFocusLost() && next instanceof HTMLElement) next.focus()

@@ -6,6 +6,7 @@ import { apiErrorOf } from '@/ui/failure'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { withThread } from '@/data/cache/threads'
+import { askingBeforeShowing } from '../sharing/withheld'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
 
@@ -42,6 +43,9 @@ export function useThreadActions(noteId: () => string) {
       edit((all) => withThread(all, thread))
     })
 
+  const accept = (thread: string) =>
+    change((api, note) => askingBeforeShowing((agrees) => api.acceptSuggestion(note, thread, agrees)))
+
   const removeThread = (thread: string) =>
     run(async () => {
       await notes.deleteThread(noteId(), thread)
@@ -70,5 +74,5 @@ export function useThreadActions(noteId: () => string) {
     return sent
   }
 
-  return { busy, failure, change, removeThread, removeComment, send }
+  return { busy, failure, change, accept, removeThread, removeComment, send }
 }

@@ -18,6 +18,7 @@ import { useNoteCache } from '@/data/cache/cache'
 import { keys } from '@/data/runtime/keys'
 import { useWriterName } from '@/data/people/writer'
 import { useRuntime } from '@/data/runtime'
+import { askingBeforeShowing } from '../sharing/withheld'
 import { restoreRevision } from './restore'
 import VersionView from './VersionView.vue'
 
@@ -95,7 +96,9 @@ async function restore(version: number) {
   if (props.session.unsent) return notices.show(t('history.unsentFirst'))
   busy.value = true
   try {
-    const note = await restoreRevision(notes, props.note.id, version, props.session.version)
+    const note = await askingBeforeShowing((agrees) =>
+      restoreRevision(notes, props.note.id, version, props.session.version, agrees),
+    )
     cache.store(note)
     props.session.remote(note)
     void client.invalidateQueries({ queryKey: keys.revisions(note.id) })

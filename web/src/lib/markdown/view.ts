@@ -15,7 +15,7 @@ interface Place {
 
 const fenceLine = /^([ \t>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?=[^`\n]*$)|~{3,})(.*)/gm
 
-function findViews(text: string): Place[] {
+export function findViews(text: string): Place[] {
   const views: Place[] = []
   if (!text.includes(viewLanguage)) return views
   let open: (Place & { fence: string }) | undefined

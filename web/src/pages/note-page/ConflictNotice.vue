@@ -31,7 +31,7 @@ function show(thread: string) {
 
 async function accept(thread: string) {
   await props.session.flush()
-  await actions.change((api, id) => api.acceptSuggestion(id, thread))
+  await actions.accept(thread)
 }
 </script>
 

@@ -1166,6 +1166,9 @@ type IfMatch = string
 // NoteId defines model for NoteId.
 type NoteId = string
 
+// ShowWithheld defines model for ShowWithheld.
+type ShowWithheld = bool
+
 // TextChecksum defines model for TextChecksum.
 type TextChecksum = string
 
@@ -1279,6 +1282,9 @@ type GetNoteParams struct {
 
 // UpdateNoteParams defines parameters for UpdateNote.
 type UpdateNoteParams struct {
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
+
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
 }
@@ -1296,6 +1302,9 @@ type ListChangesParams struct {
 
 // ChangeTextParams defines parameters for ChangeText.
 type ChangeTextParams struct {
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
+
 	// Prefer `return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket.
 	Prefer *string `json:"Prefer,omitempty"`
 
@@ -1311,6 +1320,9 @@ type ChangeTextParams struct {
 
 // MergeTextParams defines parameters for MergeText.
 type MergeTextParams struct {
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
+
 	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
 	TypedAt *TypedAt `json:"Typed-At,omitempty"`
 }
@@ -1367,6 +1379,9 @@ type ListRevisionsParams struct {
 
 // RestoreRevisionParams defines parameters for RestoreRevision.
 type RestoreRevisionParams struct {
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
+
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
 }
@@ -1405,6 +1420,12 @@ type ListSharesParams struct {
 
 	// Limit How many items a page holds.
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
+}
+
+// AcceptSuggestionParams defines parameters for AcceptSuggestion.
+type AcceptSuggestionParams struct {
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
 }
 
 // ListNotificationsParams defines parameters for ListNotifications.
@@ -1749,7 +1770,7 @@ type ServerInterface interface {
 	UpdateThread(c *gin.Context, id NoteId, threadId ThreadId)
 	// AcceptSuggestion Make the edit that a thread suggests, and resolve the thread (editor)
 	// (POST /api/v1/notes/{id}/threads/{threadId}/accept)
-	AcceptSuggestion(c *gin.Context, id NoteId, threadId ThreadId)
+	AcceptSuggestion(c *gin.Context, id NoteId, threadId ThreadId, params AcceptSuggestionParams)
 	// CreateComment Reply in a thread (commenter)
 	// (POST /api/v1/notes/{id}/threads/{threadId}/comments)
 	CreateComment(c *gin.Context, id NoteId, threadId ThreadId)
@@ -2296,6 +2317,14 @@ func (siw *ServerInterfaceWrapper) UpdateNote(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params UpdateNoteParams
 
+	// ------------- Optional query parameter "showWithheld" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	headers := c.Request.Header
 
 	// ------------- Optional header parameter "If-Match" -------------
@@ -2555,6 +2584,14 @@ func (siw *ServerInterfaceWrapper) ChangeText(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params ChangeTextParams
 
+	// ------------- Optional query parameter "showWithheld" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	headers := c.Request.Header
 
 	// ------------- Optional header parameter "Prefer" -------------
@@ -2660,6 +2697,14 @@ func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
 
 	// Parameter object where we will unmarshal all parameters from the context
 	var params MergeTextParams
+
+	// ------------- Optional query parameter "showWithheld" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
+		return
+	}
 
 	headers := c.Request.Header
 
@@ -3379,6 +3424,14 @@ func (siw *ServerInterfaceWrapper) RestoreRevision(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params RestoreRevisionParams
 
+	// ------------- Optional query parameter "showWithheld" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	headers := c.Request.Header
 
 	// ------------- Optional header parameter "If-Match" -------------
@@ -3815,6 +3868,17 @@ func (siw *ServerInterfaceWrapper) AcceptSuggestion(c *gin.Context) {
 		return
 	}
 
+	// Parameter object where we will unmarshal all parameters from the context
+	var params AcceptSuggestionParams
+
+	// ------------- Optional query parameter "showWithheld" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -3822,7 +3886,7 @@ func (siw *ServerInterfaceWrapper) AcceptSuggestion(c *gin.Context) {
 		}
 	}
 
-	siw.Handler.AcceptSuggestion(c, id, threadId)
+	siw.Handler.AcceptSuggestion(c, id, threadId, params)
 }
 
 // CreateComment operation middleware
@@ -6560,6 +6624,7 @@ func (response UpdateThreaddefaultApplicationProblemPlusJSONResponse) VisitUpdat
 type AcceptSuggestionRequestObject struct {
 	Id       NoteId   `json:"id"`
 	ThreadId ThreadId `json:"threadId"`
+	Params   AcceptSuggestionParams
 }
 
 type AcceptSuggestionResponseObject interface {
@@ -9098,11 +9163,12 @@ func (sh *strictHandler) UpdateThread(ctx *gin.Context, id NoteId, threadId Thre
 }
 
 // AcceptSuggestion operation middleware
-func (sh *strictHandler) AcceptSuggestion(ctx *gin.Context, id NoteId, threadId ThreadId) {
+func (sh *strictHandler) AcceptSuggestion(ctx *gin.Context, id NoteId, threadId ThreadId, params AcceptSuggestionParams) {
 	var request AcceptSuggestionRequestObject
 
 	request.Id = id
 	request.ThreadId = threadId
+	request.Params = params
 
 	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
 		return sh.ssi.AcceptSuggestion(ctx, request.(AcceptSuggestionRequestObject))

@@ -324,9 +324,11 @@ func (x *Group) GetVersion() int32 {
 }
 
 type ListPublishersRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
-	NoteIds       []string               `protobuf:"bytes,2,rep,name=note_ids,json=noteIds,proto3" json:"note_ids,omitempty"`
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	NoteIds     []string               `protobuf:"bytes,2,rep,name=note_ids,json=noteIds,proto3" json:"note_ids,omitempty"`
+	// One of the notes, whose links count also if they show nothing below it. 0.7.0 ignores it.
+	Itself        string `protobuf:"bytes,3,opt,name=itself,proto3" json:"itself,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -373,6 +375,13 @@ func (x *ListPublishersRequest) GetNoteIds() []string {
 		return x.NoteIds
 	}
 	return nil
+}
+
+func (x *ListPublishersRequest) GetItself() string {
+	if x != nil {
+		return x.Itself
+	}
+	return ""
 }
 
 type Publishers struct {
@@ -496,10 +505,11 @@ const file_user_v1_directory_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"member_ids\x18\x03 \x03(\tR\tmemberIds\x12\x18\n" +
-	"\aversion\x18\x04 \x01(\x05R\aversion\"U\n" +
+	"\aversion\x18\x04 \x01(\x05R\aversion\"m\n" +
 	"\x15ListPublishersRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x19\n" +
-	"\bnote_ids\x18\x02 \x03(\tR\anoteIds\"\x8a\x01\n" +
+	"\bnote_ids\x18\x02 \x03(\tR\anoteIds\x12\x16\n" +
+	"\x06itself\x18\x03 \x01(\tR\x06itself\"\x8a\x01\n" +
 	"\n" +
 	"Publishers\x12=\n" +
 	"\n" +

@@ -1137,6 +1137,11 @@ export type Version = number;
 export type IfMatch = string;
 
 /**
+ * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+ */
+export type ShowWithheld = boolean;
+
+/**
  * The same key again, by the same person with the same body within a day, answers with the note of the first time.
  */
 export type IdempotencyKey = string;
@@ -1363,7 +1368,12 @@ export type UpdateNoteData = {
     path: {
         id: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+         */
+        showWithheld?: boolean;
+    };
     url: '/api/v1/notes/{id}';
 };
 
@@ -2088,7 +2098,12 @@ export type RestoreRevisionData = {
         id: string;
         version: number;
     };
-    query?: never;
+    query?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+         */
+        showWithheld?: boolean;
+    };
     url: '/api/v1/notes/{id}/revisions/{version}/restore';
 };
 
@@ -2176,7 +2191,12 @@ export type ChangeTextData = {
     path: {
         id: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+         */
+        showWithheld?: boolean;
+    };
     url: '/api/v1/notes/{id}/changes';
 };
 
@@ -2209,7 +2229,12 @@ export type MergeTextData = {
     path: {
         id: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+         */
+        showWithheld?: boolean;
+    };
     url: '/api/v1/notes/{id}/changes/merge';
 };
 
@@ -2375,7 +2400,12 @@ export type AcceptSuggestionData = {
         id: string;
         threadId: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+         */
+        showWithheld?: boolean;
+    };
     url: '/api/v1/notes/{id}/threads/{threadId}/accept';
 };
 

@@ -37,11 +37,11 @@ defineExpose({ allows: guard.allows })
 <template>
   <ConfirmDialog
     v-model:open="open"
-    :title="$t('editor.withheld.title')"
-    :body="$t('editor.withheld.body')"
+    :title="$t(words ? 'editor.withheld.title' : 'editor.withheld.titleOfEnd')"
+    :body="$t(words ? 'editor.withheld.body' : 'editor.withheld.bodyOfEnd')"
     :confirm="$t('editor.withheld.confirm')"
     :action="agree"
   >
-    <p class="rounded-md bg-hover px-3 py-2 whitespace-pre-wrap wrap-anywhere" dir="auto">{{ words }}</p>
+    <p v-if="words" class="rounded-md bg-hover px-3 py-2 whitespace-pre-wrap wrap-anywhere" dir="auto">{{ words }}</p>
   </ConfirmDialog>
 </template>

@@ -27,6 +27,7 @@ it.each([
   ['an empty line in an open section', '----\nPay: 5‸\nfor Ben', '', '↵', 'for Ben'],
   ['an empty line in a section below the properties', 'Pay: 5‸\n---\nText', block, '↵', 'Pay: 5'],
   ['deleting the only colon', '----\nPay:‸ 5\n---\n', '', '⌫', 'Pay 5'],
+  ['a second Enter in an open section', '----\nPay: 5\n‸', '', '⏎', ''],
 ])('asks before %s publishes it', (_, marked, above, keys, words) => {
   const { editor, guard, asked } = guarded(marked, { above })
 
@@ -45,6 +46,16 @@ it.each([
   const { editor, asked } = guarded(marked)
   editor.type(keys)
   expect(asked).toEqual([])
+})
+
+it.each([
+  ['breaking the fence of a view', { from: 0, to: 1 }],
+  ['changing its language', { from: 6, to: 7 }],
+  ['opening other code above it', { from: 0, insert: '~~~\n' }],
+])('asks before %s publishes its settings', (_, changes) => {
+  const { editor, asked } = guarded('```base\nfilters: Client\n```\n\nText‸')
+  editor.view.dispatch({ changes, filter: false })
+  expect(asked).toEqual(['filters: Client'])
 })
 
 it('asks again if a colleague has added withheld words since the person agreed', () => {

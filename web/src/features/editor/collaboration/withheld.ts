@@ -1,19 +1,38 @@
 // What public links leave out of a note stays left out, unless the person agrees.
-import { type ChangeDesc, Transaction } from '@codemirror/state'
+import { type ChangeDesc, type EditorState, type Text, Transaction } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
+import { findViews } from '@/lib/markdown/view'
 import type { Range } from '@/lib/markdown/withheld'
-import { withheldParts } from '../marks/withheld'
+import { isWithheldWith, withheldParts } from '../marks/withheld'
+
+const viewsOfText = new WeakMap<Text, Range[]>()
+
+/** The withheld sections of a text, and then the settings of its views. */
+function hiddenParts(state: EditorState, doc = state.doc): Range[] {
+  if (!viewsOfText.has(doc)) viewsOfText.set(doc, findViews(doc.toString()))
+  const sections = withheldParts(state, doc)
+  const views = viewsOfText.get(doc)!.filter(({ from }) => from >= (sections.at(-1)?.to ?? 0))
+  return [...sections, ...views.map(({ from, to }) => ({ from: doc.lineAt(from).to, to }))]
+}
 
 /** The withheld words that a transaction would show to visitors. */
 export function publishedBy({ startState, changes, newDoc }: Transaction): string {
-  const kept = withheldParts(startState).flatMap((part) => keptOf(part, changes))
+  const kept = hiddenParts(startState).flatMap((part) => keptOf(part, changes))
   if (!kept.length) return ''
-  const after = withheldParts(startState, newDoc)
+  const after = hiddenParts(startState, newDoc)
   const starts = [0, ...after.map(({ to }) => to)]
   const shown = starts.map((from, index) => ({ from, to: after[index]?.from ?? newDoc.length }))
   const common = (a: Range, b: Range) => newDoc.sliceString(Math.max(a.from, b.from), Math.min(a.to, b.to))
   const text = kept.flatMap((part) => shown.map((range) => common(part, range))).join('')
-  return /[\p{L}\p{N}]/u.test(text) ? text.replace(/^-+$/gm, '').trim() : ''
+  return /[\p{L}\p{N}]/u.test(text) ? text.replace(/^[-`~]+$/gm, '').trim() : ''
+}
+
+/** Whether it is Enter in an empty line, and ends a section that has no closing line. Visitors see what follows. */
+function endsSection(tr: Transaction): boolean {
+  const { startState: state } = tr
+  const at = state.selection.main.head
+  if (!tr.isUserEvent('input.newline') || state.doc.lineAt(at).text.trim()) return false
+  return isWithheldWith(state, at, 'x') && !isWithheldWith(tr.state, tr.newSelection.main.head, 'x')
 }
 
 /** Where the unchanged pieces of a range are after a change. */
@@ -30,13 +49,14 @@ interface GuardOptions {
   mayBePublic(): boolean
   /** The cursor is at withheld text, so `mayBePublic` may soon be asked. */
   prepare(): void
+  /** Without words, it is about those that the person will type. */
   ask(words: string): void
 }
 
 /** Holds back this person's edits, also undo, that would publish withheld words. */
 export class WithheldGuard {
   private held: Transaction | undefined
-  private agreedWords = ''
+  private agreedWords: string | undefined
 
   constructor(private readonly options: GuardOptions) {}
 
@@ -44,11 +64,12 @@ export class WithheldGuard {
     if (tr.annotation(Transaction.remote)) return true
     const { startState: state } = tr
     const head = (tr.docChanged ? state.selection : tr.newSelection).main.from
-    if (withheldParts(state).some(({ to }) => head <= to)) this.options.prepare()
-    const words = tr.docChanged && publishedBy(tr)
-    if (!words || !this.options.mayBePublic()) return true
+    if (hiddenParts(state).some(({ to }) => head <= to)) this.options.prepare()
+    if (!tr.docChanged) return true
+    const words = publishedBy(tr)
+    if (!(words || endsSection(tr)) || !this.options.mayBePublic()) return true
     const isAgreed = words === this.agreedWords
-    this.agreedWords = ''
+    this.agreedWords = undefined
     if (isAgreed) return true
     this.held = tr
     this.options.ask(words)
@@ -58,7 +79,7 @@ export class WithheldGuard {
   /** Makes the edit. Returns false if a colleague has changed the text meanwhile, and the person must repeat it. */
   agree(view: EditorView): boolean {
     const { held } = this
-    this.agreedWords = held ? publishedBy(held) : ''
+    this.agreedWords = held && publishedBy(held)
     if (held?.startState.doc !== view.state.doc) return false
     view.dispatch({ changes: held.changes, selection: held.newSelection, filter: false, userEvent: 'input' })
     return true

@@ -1,0 +1,33 @@
+package withheld_test
+
+import (
+	"testing"
+
+	"noteworks.dev/services/note/internal/withheld"
+)
+
+func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
+	t.Parallel()
+	const block, view = "---\nPay: 5\n---\n", "```base\nfilters: Client == \"Acme\"\n```\n"
+	for name, c := range map[string]struct {
+		before, after string
+		isShown       bool
+	}{
+		"text above the properties":   {block, "Hi\n" + block, true},
+		"the same, with a new value":  {block, "Hi\n---\nPay: 6\n---\n", true},
+		"the only colon is deleted":   {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
+		"an empty line in a section":  {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
+		"a view's fence is broken":    {view, view[1:], true},
+		"a view becomes other code":   {view, "```\n" + view, true},
+		"a property changes":          {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
+		"the properties are deleted":  {block + "Pay: 5", "Pay: 5", false},
+		"the text repeats a property": {block, block + "Pay: 5", false},
+		"a view is moved":             {view + "Text\n", "Text\n" + view, false},
+		"a view is deleted":           {view + "Text", "Text", false},
+		"nothing was withheld":        {"Text", "Text\n" + block, false},
+	} {
+		if got := withheld.Shown(c.before, c.after); got != c.isShown {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}

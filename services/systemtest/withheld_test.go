@@ -1,0 +1,90 @@
+package systemtest
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/google/uuid"
+
+	textedit "noteworks.dev/services/api/edit"
+	"noteworks.dev/test/client"
+)
+
+func TestNoShapeOfAWithheldSectionReachesAVisitor(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	file, err := os.ReadFile("../api/frontmatter/testdata/withheld.json")
+	a.must(err)
+	var shapes struct{ Withheld []string }
+	a.must(json.Unmarshal(file, &shapes))
+	for _, shape := range shapes.Withheld {
+		// The editor's tests show that Enter at the end of a line with a key adds just such a line.
+		key := strings.LastIndexAny(shape, ":：")
+		end := key + strings.IndexAny(shape[key:], "\r\n")
+		a.keepsPrivate(shape, a.writes("", "Page", shape[:end]+"\n"+marker+shape[end:]+"\n"+publicText))
+	}
+}
+
+func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	const text = "---\nPay: 5\n---\nText"
+	token := a.apiToken(a.ann, "write").Token
+	bearer := http.Header{"Authorization": {"Bearer " + token}}
+	ifMatch := func(version int) http.Header { return http.Header{"If-Match": {fmt.Sprintf(`"%d"`, version)}} }
+	above := textedit.Replace(len(text), 0, 0, "Hi\n")
+	// Each way prepares a note with that text, and returns the request that puts a line above it.
+	type request struct {
+		method, path string
+		header       http.Header
+		body         any
+	}
+	ways := map[string]func(id string) request{
+		"the whole text": func(string) request { return request{"PATCH", "", ifMatch(2), args{"body": "Hi\n" + text}} },
+		"a restore":      func(string) request { return request{"POST", "/revisions/1/restore", ifMatch(2), nil} },
+		"a typed edit": func(string) request {
+			return request{"POST", "/changes", bearer, args{"version": 2, "key": uuid.NewString(), "change": above}}
+		},
+		"a suggestion": func(id string) request {
+			thread := a.discusses(id, "---", args{"replacement": "Hi\n---"})
+			return request{"POST", "/threads/" + thread + "/accept", nil, nil}
+		},
+	}
+	newNote := func(parent string) string {
+		id := a.writes(parent, "Pay", "Hi\n"+text)
+		a.replaces(id, text)
+		return id
+	}
+	site := a.writes("", "Site", "")
+	a.publishes(site)
+	for name, prepare := range ways {
+		private, linked, below := newNote(""), newNote(""), newNote(site)
+		a.tell(a.ann, http.MethodPost, noteAt(linked, "/links"), args{"role": "viewer"})
+		for id, isPublic := range map[string]bool{private: false, linked: true, below: true} {
+			r, by := prepare(id), a.ann
+			if r.header.Get("Authorization") != "" {
+				by = client.New(a.url(), nil)
+			}
+			path := noteAt(id, r.path)
+			if isPublic {
+				_, err := by.Do(a.ctx(), r.method, path, r.header, r.body, nil)
+				if !strings.Contains(fmt.Sprint(err), "409 shows-withheld") {
+					t.Errorf("%s is answered with %v", name, err)
+				}
+				path += "?showWithheld=true"
+			}
+			_, err := by.Do(a.ctx(), r.method, path, r.header, r.body, nil)
+			if body := a.note(a.ann, id).Body; err != nil || !strings.HasPrefix(body, "Hi\n---") {
+				t.Errorf("after %s, the text is %q: %v", name, body, err)
+			}
+		}
+	}
+
+	assistant := a.assistant(token)
+	assistant.calls("edit_note", edits(newNote(""), 2, "---\nPay", "Hi\n---\nPay"))
+	assistant.isRefused("edit_note", edits(newNote(site), 2, "---\nPay", "Hi\n---\nPay"), "Visitors")
+}
