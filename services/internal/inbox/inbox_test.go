@@ -149,7 +149,9 @@ var errBadSQL = errors.New("bad SQL")
 func TestAnUndecodableMessageIsParkedAtOnce(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.consume(t, config(), telemetry.Discard(), nil)
+	cfg := config()
+	cfg.AckWait = time.Hour // a message without an id that is delivered again is parked again
+	w.consume(t, cfg, telemetry.Discard(), nil)
 	w.send(t, "note", "0")
 	w.requireEffects(t)
 	js := w.nats.Admin(t)

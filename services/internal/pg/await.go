@@ -108,15 +108,17 @@ func (db *DB) warnOfCollation(ctx context.Context) {
 
 // TryUntil repeats try until it returns nil.
 func TryUntil(ctx context.Context, say ReportFunc, try func(context.Context) (reason error)) error {
+	var said error // the last attempt may only have been cancelled
 	reason := retry.Policy{FirstPause: firstTry, MaxPause: lastTry}.Do(ctx, func() error {
 		reason := try(ctx)
 		if reason != nil && ctx.Err() == nil {
+			said = reason
 			say(ctx, reason)
 		}
 		return reason
 	})
 	if reason != nil {
-		return fmt.Errorf("%w (%w)", ctx.Err(), reason)
+		return fmt.Errorf("%w (%w)", ctx.Err(), cmp.Or(said, reason))
 	}
 	return nil
 }

@@ -93,9 +93,12 @@ func TestAFileIsSentInPartsAndReadInAny(t *testing.T) {
 		t.Errorf("it does not say where to go on: %s", refused.Body)
 	}
 	ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, f.Received), content[f.Received:][:1000]).Problem(http.StatusBadRequest, "part-too-small")
-	f = read[noterest.File](ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, f.Received), content[f.Received:]).Want(http.StatusOK))
-	if f.Received != f.Size {
-		t.Fatalf("after the last part: %+v", f)
+	for f.Received < f.Size { // a request that takes seconds is cut short
+		from := f.Received
+		rest := ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, from), content[from:])
+		if f = read[noterest.File](rest.Want(http.StatusOK)); f.Received <= from || f.Received > f.Size {
+			t.Fatalf("after the part from %d: %+v", from, f)
+		}
 	}
 
 	whole := ann.do("GET", files+id, nil).Want(http.StatusOK)

@@ -47,6 +47,7 @@ type received struct {
 	header http.Header
 	body   []byte
 	at     time.Time
+	ended  func() error // of the request's context
 	Type   string
 	Data   struct {
 		Title, URL, ActorName string
@@ -61,7 +62,7 @@ func (p *person) subscribes(changes map[string]any) *receiver {
 	r := &receiver{of: p}
 	r.status.Store(http.StatusNoContent)
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-		one := received{header: req.Header, at: time.Now()}
+		one := received{header: req.Header, at: time.Now(), ended: req.Context().Err}
 		one.body, _ = io.ReadAll(req.Body)
 		json.Unmarshal(one.body, &one)
 		status := int(r.status.Load())
@@ -257,7 +258,8 @@ func TestASlowReceiverDelaysNobodyElse(t *testing.T) {
 		ann.writes("Plan", "")
 	}
 	quick.awaits(20)
-	if open := len(slow.awaits(1)); open != 1 {
+	hasTimedOut := func(r received) bool { return r.ended() != nil }
+	if open := len(slices.DeleteFunc(slices.Clone(slow.awaits(1)), hasTimedOut)); open > 1 {
 		t.Errorf("the slow one has %d requests open", open)
 	}
 	slow.hold.Unlock()

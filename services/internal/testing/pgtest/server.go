@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/embeddedpg"
+	"noteworks.dev/test/testenv"
 )
 
 // EnvURL is the variable with the superuser's URL of a running server that test processes share.
@@ -31,6 +32,7 @@ var shared struct {
 
 func sharedServer(t testing.TB) *cluster {
 	t.Helper()
+	testenv.AwaitRoomForProcess(t)
 	template := initialised(t)
 	shared.once.Do(func() { shared.cluster, shared.err = findOrStart(template) })
 	if shared.err != nil {

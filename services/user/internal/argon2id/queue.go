@@ -9,9 +9,15 @@ import (
 	"noteworks.dev/services/internal/errs"
 )
 
-// A caller waits for its turn for a random time between minWait and maxWait, so that a crowd that came
-// at once is not sent away at once. Half of a request's time is left for the rest.
-const minWait, maxWait = 4 * time.Second, 5 * time.Second
+// patience returns how long a caller waits for its turn. It leaves half of the request's time for the rest, and
+// varies, so that a crowd that came at once is not sent away at once.
+func patience(ctx context.Context) time.Duration {
+	longest := 5 * time.Second
+	if deadline, has := ctx.Deadline(); has {
+		longest = max(longest, time.Until(deadline)/2)
+	}
+	return longest - rand.N(longest/5) //nolint:gosec // no secret
+}
 
 // entered is the key of a context whose caller has its turn.
 type entered struct{}
@@ -39,7 +45,7 @@ func (h *Hasher) wait(ctx context.Context) error {
 	if h.waiting.Add(1) > int64(h.limits.Queue) {
 		return busy()
 	}
-	ctx, cancel := context.WithTimeout(ctx, minWait+rand.N(maxWait-minWait)) //nolint:gosec // no secret
+	ctx, cancel := context.WithTimeout(ctx, patience(ctx))
 	defer cancel()
 	select {
 	case h.running <- struct{}{}:
