@@ -1,5 +1,5 @@
-// Package disk recognises a full disk, and keeps a reserve of free space on one. Imports errs and the
-// standard library.
+// Package disk recognises a full disk, keeps a reserve of free space on one, and locks files. Imports errs
+// and the standard library.
 package disk
 
 import (
@@ -10,6 +10,9 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 )
+
+// ErrLocked means that another process has locked a file.
+var ErrLocked = errors.New("the file is locked")
 
 // CodeFull is the code of ErrFull.
 const CodeFull = "disk-full"

@@ -3,6 +3,7 @@
 package disk
 
 import (
+	"errors"
 	"os"
 	"syscall"
 )
@@ -22,8 +23,18 @@ func sameDisk(a, b string) bool {
 	return syscall.Stat(a, &first) == nil && syscall.Stat(b, &second) == nil && first.Dev == second.Dev
 }
 
-// TryLock locks a file until it is closed or the process ends. It returns false if the file is locked
-// already, or the system has no locks.
-func TryLock(f *os.File) bool {
-	return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil
+// TryLock locks a file until Unlock is called or the process ends. It returns ErrLocked if another has the lock.
+func TryLock(f *os.File) error {
+	err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
+	if errors.Is(err, syscall.EWOULDBLOCK) {
+		return ErrLocked
+	}
+	return err
+}
+
+// Unlock releases the lock, and closes the file. Closing is not enough: a child process shares the lock between
+// fork and exec.
+func Unlock(f *os.File) error {
+	released := syscall.Flock(int(f.Fd()), syscall.LOCK_UN)
+	return errors.Join(released, f.Close())
 }

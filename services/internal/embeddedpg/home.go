@@ -13,6 +13,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"noteworks.dev/services/internal/disk"
 )
 
 // ErrInUse means that another running server uses the data directory.
@@ -164,10 +166,10 @@ func lockFile(path string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil { // a descriptor fits into an int
+	if err := disk.TryLock(f); err != nil {
 		holder, _ := io.ReadAll(io.LimitReader(f, 32)) // only for the error message
 		closeErr := f.Close()
-		if errors.Is(err, syscall.EWOULDBLOCK) {
+		if errors.Is(err, disk.ErrLocked) {
 			return nil, errors.Join(inUse(strings.TrimSpace(string(holder))), closeErr)
 		}
 		return nil, errors.Join(fmt.Errorf("lock: %w", err), closeErr)
@@ -197,10 +199,8 @@ func writeOwner(f *os.File) error {
 	return nil
 }
 
-// unlock does not only close the file: a child process shares the lock between fork and exec.
 func (h home) unlock() error {
-	released := syscall.Flock(int(h.lock.Fd()), syscall.LOCK_UN)
-	if err := errors.Join(released, h.lock.Close()); err != nil {
+	if err := disk.Unlock(h.lock); err != nil {
 		return fmt.Errorf("unlock %s: %w", h.dir, err)
 	}
 	return nil

@@ -11,7 +11,7 @@
 // PostgreSQL refuses to run as root. For root, it runs under another account, in places that the
 // account can reach.
 //
-// Imports pgx, x/sys and the standard library. Knows nothing of the services or their tables.
+// Imports pgx, x/sys, disk and the standard library. Knows nothing of the services or their tables.
 package embeddedpg
 
 import (

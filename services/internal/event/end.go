@@ -127,6 +127,11 @@ func beforeOldest(ctx context.Context, s jetstream.Stream, seq uint64) (Cursor, 
 	if err != nil {
 		return Cursor{}, passes(err) // a foreign message has no cursor
 	}
+	return e.cursorBefore()
+}
+
+// cursorBefore returns the outbox's position before an event of a stream.
+func (e Event) cursorBefore() (Cursor, error) {
 	c, err := ParseCursor(e.Cursor)
 	return c.After(e.Lane, e.Position-1), err
 }

@@ -57,11 +57,8 @@ func cursorBefore(m *jetstream.RawStreamMsg) (before Cursor, ok bool) {
 	if err != nil {
 		return Cursor{}, false
 	}
-	after, err := ParseCursor(e.Cursor)
-	if err != nil || after == (Cursor{}) {
-		return Cursor{}, false
-	}
-	return after.After(e.Lane, e.Position-1), true
+	before, err = e.cursorBefore()
+	return before, err == nil && e.Cursor != ""
 }
 
 // Trim removes the messages before a cut.

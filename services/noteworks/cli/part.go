@@ -34,7 +34,7 @@ func createPart(archive string) (part, error) {
 	if err != nil {
 		return part{}, err
 	}
-	if !disk.TryLock(lock) {
+	if disk.TryLock(lock) != nil {
 		deleteFile(lock)
 	}
 	file, err := os.OpenFile(strings.TrimSuffix(lock.Name(), lockSuffix), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
@@ -86,7 +86,7 @@ func deleteIfAbandoned(path string) {
 	if err != nil {
 		return
 	}
-	if !disk.TryLock(lock) {
+	if disk.TryLock(lock) != nil {
 		_ = lock.Close()
 		return
 	}

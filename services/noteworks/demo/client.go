@@ -2,14 +2,16 @@ package demo
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
-	"strconv"
 	"strings"
 	"time"
+
+	"noteworks.dev/services/internal/retry"
 )
 
 type object = map[string]any
@@ -70,7 +72,7 @@ func (c *client) sendWithRetries(ctx context.Context, method, path string, body 
 		if err != nil {
 			return nil, err
 		}
-		wait := retryAfter(res)
+		wait := cmp.Or(retry.After(res.Header, time.Now()), time.Second)
 		if res.StatusCode != http.StatusServiceUnavailable || try == tries || wait > longestWait {
 			return res, nil
 		}
@@ -81,14 +83,6 @@ func (c *client) sendWithRetries(ctx context.Context, method, path string, body 
 			return nil, ctx.Err()
 		}
 	}
-}
-
-func retryAfter(res *http.Response) time.Duration {
-	seconds, err := strconv.Atoi(res.Header.Get("Retry-After"))
-	if err != nil {
-		return time.Second
-	}
-	return time.Duration(seconds) * time.Second
 }
 
 func (c *client) send(ctx context.Context, method, path string, body []byte) (*http.Response, error) {

@@ -20,6 +20,7 @@ import (
 
 	gatewayserver "noteworks.dev/services/gateway/server"
 	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/embeddednats"
 	"noteworks.dev/services/internal/embeddedpg"
 	"noteworks.dev/services/internal/event"
@@ -160,7 +161,7 @@ func (s *Server) claim(context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.onStop("the lock", func(context.Context) error { return unlock(file) })
+	s.onStop("the lock", func(context.Context) error { return disk.Unlock(file) })
 	s.secrets, err = loadSecrets(s.options)
 	if err != nil {
 		return err

@@ -10,11 +10,12 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/google/uuid"
+
+	"noteworks.dev/services/internal/retry"
 )
 
 // api is a client of a workspace.
@@ -118,8 +119,7 @@ func (a *api) refusalOf(res *http.Response, path string) error {
 	if to := res.Header.Get("Location"); to != "" {
 		return fmt.Errorf("%s leads to %s. Sign in with that address", a.URL, strings.TrimSuffix(to, "/api/v1/"+path))
 	}
-	seconds, _ := strconv.Atoi(res.Header.Get("Retry-After")) // 0 without one
-	r := &refusal{status: res.StatusCode, wait: time.Duration(seconds) * time.Second}
+	r := &refusal{status: res.StatusCode, wait: retry.After(res.Header, time.Now())}
 	if err := json.NewDecoder(io.LimitReader(res.Body, 1<<20)).Decode(r); err != nil || r.Code == "" {
 		return fmt.Errorf("%s responds with %s, and is probably not a Noteworks server", a.URL, res.Status)
 	}

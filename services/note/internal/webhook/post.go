@@ -21,6 +21,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"noteworks.dev/services/internal/outbound"
+	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/cause"
 	"noteworks.dev/services/note/internal/postgres"
@@ -83,19 +84,9 @@ func (s Sender) post(ctx context.Context, d *due, others []due) (got outcome) {
 	_, _ = io.CopyN(io.Discard, res.Body, 4<<10) // to use the connection again
 	span.SetAttributes(semconv.HTTPResponseStatusCode(res.StatusCode))
 	if res.StatusCode/100 != 2 {
-		return outcome{res.StatusCode, "status", retryAfter(res.Header, s.DB.Now())}
+		return outcome{res.StatusCode, "status", retry.After(res.Header, s.DB.Now())}
 	}
 	return outcome{status: res.StatusCode}
-}
-
-// retryAfter reads the header of this name, which has seconds or a date.
-func retryAfter(h http.Header, now time.Time) time.Duration {
-	value := h.Get("Retry-After")
-	if date, err := http.ParseTime(value); err == nil {
-		return date.Sub(now)
-	}
-	seconds, _ := strconv.ParseInt(value, 10, 32) // 0 if it is no number, and the limit if it is too large
-	return time.Duration(seconds) * time.Second
 }
 
 // sign adds the headers of https://www.standardwebhooks.com.

@@ -6,9 +6,9 @@ import { splitIcon } from '@/ui/titleIcon'
 import { oneLine, preview } from '@/lib/markdown/plain'
 import MarkedText from './MarkedText.vue'
 
-/** A note among results. `short` is for a row beside the note's icon: no emoji, and an excerpt of one line. */
-const props = defineProps<{ note: NoteItem; short?: boolean }>()
-const title = computed(() => (props.short ? splitIcon(props.note.title).text : props.note.title))
+/** A note among results. Beside the note's icon, its title has no emoji. A clipped excerpt has one line. */
+const props = defineProps<{ note: NoteItem; besideIcon?: boolean; clipped?: boolean }>()
+const title = computed(() => (props.besideIcon ? splitIcon(props.note.title).text : props.note.title))
 const words = computed(() => props.note.hit?.words.join(' ') ?? '')
 const excerpt = computed(() => {
   const heading = oneLine(props.note.hit?.heading ?? '')
@@ -27,7 +27,13 @@ const excerpt = computed(() => {
     <bdi v-if="note.path" class="block truncate text-s text-muted" data-test="path">{{
       note.path.map(({ title }) => title || $t('common.untitled')).join(' / ')
     }}</bdi>
-    <MarkedText v-if="note.hit" class="text-s text-muted" :class="short ? 'block truncate' : 'line-clamp-3 wrap-anywhere'" :text="excerpt" :query="words" />
+    <MarkedText
+      v-if="note.hit"
+      class="text-s text-muted"
+      :class="clipped ? 'block truncate' : 'line-clamp-3 wrap-anywhere'"
+      :text="excerpt"
+      :query="words"
+    />
     <span v-if="note.hit?.missingWords.length" class="block truncate text-s text-muted">{{ $t('search.missing', { words: note.hit.missingWords.join(', ') }) }}</span>
   </span>
 </template>

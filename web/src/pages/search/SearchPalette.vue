@@ -191,7 +191,7 @@ async function choose(entry: Entry) {
           >
             <template v-if="entry.kind === 'note'">
               <NoteIcon :title="entry.note.title" />
-              <HitText :note="entry.note" short />
+              <HitText :note="entry.note" beside-icon clipped />
             </template>
             <template v-else>
               <component :is="entry.command.icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ entry.command.label }}

@@ -34,6 +34,7 @@ import {
 } from '@lucide/vue'
 import type { Component } from 'vue'
 import { type AppTexts, locale, t } from '@/i18n'
+import { fold } from '@/ui/fold'
 import { withRegion } from '@/i18n/region'
 import { translate } from '@/i18n/catalog'
 import { fencedView, newBoard, newTable } from '@/lib/properties/template'
@@ -130,11 +131,7 @@ function freeFootnote(text: string): string {
   return `[^${number}]`
 }
 
-const folded = (text: string) =>
-  text
-    .toLowerCase()
-    .normalize('NFD')
-    .replace(/[^\p{L}\d]/gu, '')
+const folded = (text: string) => fold(text).text.replace(/[^\p{L}\d]/gu, '')
 
 /** 2 if a name or keyword of the block is what was typed, 1 if one begins so, and else 0. English counts, too. */
 function matchOf(name: Block['name'], typed: string): number {
