@@ -310,3 +310,28 @@ func TestWebhooksWaitWhileTheirWorkspaceIsSuspendedAndOldOnesAreDropped(t *testi
 	g.later(time.Minute)
 	r.requireHeard("note.created Recent")
 }
+
+func BenchmarkTreesWithFollowers(b *testing.B) {
+	w := startWorld(b)
+	ann := w.person("Ann")
+	for _, followers := range []int{0, 200} {
+		top := ann.writes("Handbook", "")
+		branch := ann.writesBelow(top, "Branch", "")
+		w.grows(branch, 999, 10)
+		for i := range followers {
+			follower := w.person(fmt.Sprint("Follower ", i))
+			ann.shares(top.Id, follower, "viewer")
+			follower.follows(top, true)
+		}
+		b.Run(fmt.Sprintf("trash 1,000 notes with %d followers", followers), func(b *testing.B) {
+			var took []time.Duration
+			for b.Loop() {
+				began := time.Now()
+				ann.in(b).do("DELETE", notes+"/"+branch.Id, nil).Want(http.StatusNoContent)
+				took = append(took, time.Since(began))
+				ann.in(b).do("POST", notes+"/"+branch.Id+"/restore", nil).Want(http.StatusOK)
+			}
+			spread(b, took)
+		})
+	}
+}
