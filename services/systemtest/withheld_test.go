@@ -29,6 +29,31 @@ func TestNoShapeOfAWithheldSectionReachesAVisitor(t *testing.T) {
 	}
 }
 
+func TestImportedCommentsAreNotPublished(t *testing.T) {
+	t.Parallel()
+	a, id := newAuthor(t), uuid.NewString()
+	said := []string{marker}
+	threads := []args{{"quote": "80000", "comments": said}, {"quote": publicText, "comments": said}, {"comments": said}}
+	item := args{"id": id, "body": "---\n" + marker + ": 90000\n---\n" + publicText, "extras": args{"threads": threads}}
+	a.tell(a.ann, http.MethodPost, "/api/v1/import", args{"items": []args{item}})
+	a.keepsPrivate("an imported comment", id)
+}
+
+func TestTwoEditsThatPublishASectionOnlyTogetherAreAConflict(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	text := "---\nA: x\nand\nB: y\n" + marker + "\n---\n" + publicText
+	id := a.writes("", "Page", text)
+	a.makes(noteAt(id, "/changes"), args{"version": 1, "key": "a", "change": textedit.Replace(len(text), 4, 9, "")})
+	second := args{"version": 1, "key": "b", "change": textedit.Replace(len(text), 13, 18, "")}
+	seen := http.Header{"Seen-Version": {"1"}}
+	_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes"), seen, second, nil)
+	requireSaid(a.world, fmt.Sprint(err), "edit-late")
+	delete(second, "version")
+	a.makes(noteAt(id, "/changes/merge"), args{"version": 1, "base": text, "edits": []args{second}})
+	a.keepsPrivate("two deletions", id)
+}
+
 func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)

@@ -214,3 +214,36 @@ it('the app asks before an edit publishes withheld text, and the settings end a 
   await page.getByText('The site is no longer published.').first().waitFor()
   expect((await fetch(url)).status).toBe(404)
 })
+
+it('asks before typing or a restored version publishes a section, also right after a colleague’s link', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  const token = await tokenOf(ann.account)
+  ann.mayComplain(/status of 409 .*\/restore$/)
+  const section = '----\nPay: zebrafish\n---\nText'
+  const note = await api<Note>(token, 'POST', 'notes', { title: 'Terms', body: `Old\n\n${section}` })
+  const edit = { version: 1, key: 'first', change: [[5], section.length] }
+  await api(token, 'POST', `notes/${note.id}/changes`, edit)
+  const bodyNow = async () => (await api<Note>(token, 'GET', `notes/${note.id}`)).body
+  await page.goto(`./n/${note.id}`)
+  await page.getByText('Text', { exact: true }).click()
+  await api(token, 'POST', `notes/${note.id}/links`, { role: 'viewer' })
+
+  await page.keyboard.press('ControlOrMeta+Home')
+  await page.keyboard.type('X')
+  await page
+    .getByRole('dialog', { name: 'Show this text to visitors?' })
+    .getByRole('button', { name: 'Cancel' })
+    .click()
+
+  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('tab', { name: 'History' }).click()
+  await page.getByRole('tabpanel').getByRole('listitem').last().getByRole('button').click()
+  await page.getByRole('button', { name: 'Restore this version' }).click()
+  const question = page.getByRole('dialog', { name: 'Show withheld text to visitors?' })
+  await question.waitFor()
+  await ann.expectAccessibleInLightAndDark('withheld-restore')
+  expect(await bodyNow()).toBe(section)
+  await question.getByRole('button', { name: 'Edit and show it' }).click()
+  await eventually(async () => expect(await bodyNow()).toBe(`Old\n\n${section}`))
+})

@@ -14,6 +14,9 @@ var likeKey = regexp.MustCompile(`.:(?:[\s\p{Zs}]|$)|.：|[\pL\pM"'*_]\pN*:(?:[^
 // section between lines of dashes that has a line like "name:". The last part that it removes ends at the
 // offset end.
 func Withhold(text string) (public string, end int) {
+	if contentStart(text) == 0 {
+		return text, 0
+	}
 	var prose strings.Builder
 	end = len(Find(text).Text)
 	lastFence := lastFenceIn(text)

@@ -218,6 +218,7 @@ paths:
       parameters:
         - { name: withheld, in: query, description: Also say what a link leaves out of the text., schema: { type: boolean } }
         - { name: below, in: query, description: Also say whether a link would show a new note below this one., schema: { type: boolean } }
+        - { name: shown, in: query, description: "Also say whether any link shows this note, also one of its own.", schema: { type: boolean } }
       responses:
         "200":
           description: The answer. The note's own links are at `links`.
@@ -226,7 +227,7 @@ paths:
               schema:
                 type: object
                 required: [above]
-                properties: { above: { type: boolean }, below: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
+                properties: { above: { type: boolean }, below: { type: boolean }, shown: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/duplicate:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -1208,7 +1209,7 @@ components:
         updatedAt: { type: string, format: date-time, description: "When it was last changed. Default: createdAt." }
         extras: { $ref: "#/components/schemas/NoteExtras" }
     NoteExtras:
-      description: Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+      description: Only for `POST /api/v1/import`. They are saved together with a new note. The threads notify nobody, and visitors do not get them.
       type: object
       additionalProperties: false
       properties:

@@ -103,6 +103,10 @@ func requireToldOfAHang(t *testing.T, work func(*pg.DB) error) {
 	db := w.Open(t, impatient(w), telemetry.Discard())
 	defer db.Close()
 	servicetest.Eventually(t, "a first connection, for which a busy machine takes longer", func() bool { return work(db) == nil })
+	// As at a service's start. Otherwise the timeout of a new connection would end the wait, too.
+	if err := db.Await(t.Context(), (&told{}).say, func(context.Context) error { return nil }); err != nil {
+		t.Fatal(err)
+	}
 	w.Server.Freeze()
 	for range 3 {
 		requireUnavailable(t, "frozen", func() error { return work(db) })

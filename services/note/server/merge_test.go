@@ -132,15 +132,16 @@ func TestAPropertyThatIsDeletedWhileItIsRenamedKeepsItsNewName(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
 	n := ann.writes("Deal", "---\nStatus: Open\nClient: A\n---\n")
-	deleting := edit.NewClient(n.Body, int(n.Version), newID)
-	if err := deleting.Type(4, 17, ""); err != nil {
-		t.Fatal(err)
-	}
 	rename := map[string]any{"name": "Status", "newName": "Phase"}
 	ann.do("PATCH", notes+"/"+n.Id+"/properties", rename).Want(http.StatusOK)
-	ann.settles(n, deleting, false)
-	if n = ann.reads(n.Id); n.Body != "---\nPhase: Open\nClient: A\n---\n" || deleting.Text() != n.Body {
-		t.Errorf("the note has %q, and the client %q", n.Body, deleting.Text())
+
+	deletion := map[string]any{"key": "k", "change": edit.Replace(len(n.Body), 4, 17, "")}
+	typed := map[string]any{"version": 1, "key": "k", "change": deletion["change"]}
+	ann.do("POST", notes+"/"+n.Id+"/changes", typed, seenVersion(1)).Problem(http.StatusConflict, "edit-late")
+	late := map[string]any{"version": 1, "base": n.Body, "edits": []any{deletion}}
+	ann.do("POST", notes+"/"+n.Id+"/changes/merge", late).Want(http.StatusOK)
+	if got := ann.reads(n.Id).Body; got != "---\nPhase: Open\nClient: A\n---\n" {
+		t.Errorf("the note has %q", got)
 	}
 }
 

@@ -72,7 +72,7 @@ func TestTheQuestionsOfANewEmployeeFindTheirPages(t *testing.T) {
 		}
 		c.notes = append(c.notes, judgedNote{title, body})
 	}
-	search, sum := c.load(newWorkspace(t)), 0.0
+	search, sum := c.load(startWorld(t)), 0.0
 	for i, q := range c.questions {
 		found := search(q)
 		if sum += gain(found, c.answers[i]); !slices.Contains(found[:min(3, len(found))], c.answers[i][0]) {

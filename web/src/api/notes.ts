@@ -117,6 +117,9 @@ export function notesApi(send: Send) {
     /** Whether the public link of a note above shows this one. */
     withheld: (id: string, signal?: AbortSignal) =>
       send<{ withheld?: Withheld }>(`${at(id)}/public?withheld=true`, { signal }),
+    /** A server that does not say so counts as yes. */
+    isPublic: (id: string, signal?: AbortSignal) =>
+      send<{ shown?: boolean }>(`${at(id)}/public?shown=true`, { signal }).then(({ shown }) => shown ?? true),
     publicAbove: (id: string, signal?: AbortSignal) => send<{ above: boolean }>(`${at(id)}/public`, { signal }).then(({ above }) => above),
     duplicate: (id: string, how: Duplicate) => send<Note>(`${at(id)}/duplicate`, { method: 'POST', body: how }),
     pin: (id: string, on: boolean) => send<void>(`${at(id)}/pin`, { method: on ? 'PUT' : 'DELETE' }),

@@ -1,6 +1,6 @@
-// Package collision mends what two edits of the same moment make of each other. Merging by characters keeps both, and
-// that can break the Markdown that each of them meant. Clients expect their edit as they have mapped it, so the mend
-// is a further edit in the same version. It never removes words that somebody typed.
+// Package collision finds what two edits of the same moment make of each other. Merging by characters keeps both, and
+// that can break the Markdown that each of them meant. Clients expect their edit as they have mapped it, so a mend
+// is a further edit in the same version. It adds and removes only marks.
 package collision
 
 import (
@@ -14,31 +14,54 @@ type Edit struct {
 	// Change leads from Before to After.
 	Change        edit.Change
 	Before, After string
-	// Unseen are the last changes that led to Before, which the author had not seen. There is at least one.
-	Unseen []edit.Change
+	// Earlier are the last changes that led to Before.
+	Earlier []Earlier
 }
+
+// Earlier is a change that was saved while the author made their edit.
+type Earlier struct {
+	Change edit.Change
+	// IsSeen means that the author has made it, too.
+	IsSeen bool
+}
+
+// most limits the changes and the parts that are compared. More are no gesture of one moment, and would take long.
+const most = 200
 
 // Mend returns the change of e.After, which is empty if nothing is broken.
 func Mend(e Edit) edit.Change {
-	for _, find := range []func(Edit) []edit.Replacement{tornProperty, doubledBoxes, splitPairs} {
-		if all := find(e); len(all) > 0 {
-			slices.SortStableFunc(all, func(a, b edit.Replacement) int { return a.From - b.From })
-			return edit.Replacing(e.Change.NewLen(), all...)
-		}
+	all := doubledBoxes(e)
+	if len(all) == 0 {
+		all = splitPairs(e)
 	}
-	return edit.Replacing(e.Change.NewLen())
+	slices.SortStableFunc(all, func(a, b edit.Replacement) int { return a.From - b.From })
+	return edit.Replacing(e.Change.NewLen(), all...)
 }
 
-// theirs returns the unseen changes as one. Its parts' At is in Before.
-func (e Edit) theirs() []edit.Part {
-	all := e.Unseen[0]
-	for _, next := range e.Unseen[1:] {
-		var err error
-		if all, err = all.Compose(next); err != nil {
-			return nil // they are stored, and follow each other
+// theirs returns the parts of the changes that the author had not seen, sorted by At, which is in Before.
+func (e Edit) theirs() (all []edit.Part) {
+	if len(e.Earlier) > most {
+		return nil
+	}
+	for _, next := range e.Earlier {
+		all = moved(all, next.Change)
+		if !next.IsSeen {
+			all = append(all, next.Change.Parts()...)
+		}
+		if len(all) > most {
+			return nil
 		}
 	}
-	return all.Parts()
+	slices.SortStableFunc(all, func(a, b edit.Part) int { return a.At - b.At })
+	return all
+}
+
+// moved sets At to the place after a later change.
+func moved(parts []edit.Part, by edit.Change) []edit.Part {
+	for i, p := range parts {
+		parts[i].At = by.MapPos(p.At, 1)
+	}
+	return parts
 }
 
 // end returns where a part's new text ends.

@@ -24,24 +24,41 @@ func changeOf(t *testing.T, text string, parts []part) edit.Change {
 	return all
 }
 
-// merged returns the text after two edits of it, in this order.
-func merged(t *testing.T, text string, first, second []part) string {
+func applied(t *testing.T, c edit.Change, text string) string {
 	t.Helper()
-	apply := func(c edit.Change, text string) string {
-		after, err := c.Apply(text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return after
+	after, err := c.Apply(text)
+	if err != nil {
+		t.Fatal(err)
 	}
+	return after
+}
+
+// collided returns the second of two edits of one text.
+func collided(t *testing.T, text string, first, second []part) collision.Edit {
+	t.Helper()
 	theirs := changeOf(t, text, first)
 	mine, err := changeOf(t, text, second).Map(theirs, false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := collision.Edit{Change: mine, Before: apply(theirs, text), Unseen: []edit.Change{theirs}}
-	e.After = apply(mine, e.Before)
-	return apply(collision.Mend(e), e.After)
+	e := collision.Edit{Change: mine, Before: applied(t, theirs, text), Earlier: []collision.Earlier{{Change: theirs}}}
+	e.After = applied(t, mine, e.Before)
+	return e
+}
+
+func merged(t *testing.T, text string, first, second []part) string {
+	t.Helper()
+	e := collided(t, text, first, second)
+	return applied(t, collision.Mend(e), e.After)
+}
+
+func TestNobodyCollidesWithTheirOwnEdit(t *testing.T) {
+	t.Parallel()
+	e := collided(t, "- Milk eggs", []part{{2, 2, "**"}, {11, 11, "**"}}, []part{{7, 7, "\n- "}})
+	e.Earlier[0].IsSeen = true
+	if mend := collision.Mend(e); !mend.Empty() {
+		t.Errorf("the text becomes %q", applied(t, mend, e.After))
+	}
 }
 
 func TestAFormatAndASplitOfTheSameWordsBothHoldInEitherOrder(t *testing.T) {
@@ -56,12 +73,17 @@ func TestAFormatAndASplitOfTheSameWordsBothHoldInEitherOrder(t *testing.T) {
 		"before a space":    {"- Milk eggs", bold, []part{{6, 6, "\n- "}}, "- **Milk**\n-  **eggs**"},
 		"a paragraph":       {"🙂Milk eggs", bold, []part{{6, 7, "\n\n"}}, "🙂**Milk**\n\n**eggs**"},
 		"a task, and words": {"- Milk eggs", bold, []part{{6, 6, "y\n- [ ] 6"}}, "- **Milky**\n- [ ] **6 eggs**"},
+		"a heading":         {"- Milk eggs", bold, []part{{6, 7, "\n## "}}, "- **Milk**\n## **eggs**"},
+		"code":              {"```\na b", []part{{4, 4, "_"}, {7, 7, "_"}}, []part{{5, 6, "\n"}}, "```\n_a\nb_"},
 		"a line elsewhere":  {"- Milk eggs, tea", bold, []part{{13, 13, "\n- "}}, "- **Milk eggs**, \n- tea"},
 		"marks in two lines": {
 			"- Milk\neggs", []part{{2, 2, "*"}, {11, 11, "*"}}, []part{{4, 4, "\n"}}, "- *Mi\nlk\neggs*",
 		},
 		"bold is taken away": {
 			"- **Milk eggs**", []part{{2, 4, ""}, {13, 15, ""}}, []part{{8, 9, "**\n- **"}}, "- Milk\n- eggs",
+		},
+		"a part is made plain": {
+			"**a b c d**", []part{{3, 3, "**"}, {8, 8, "**"}}, []part{{5, 6, "**\n\n**"}}, "**a** b\n\nc **d**",
 		},
 		"other words are deleted": {
 			"12**Milk eggs**34", []part{{0, 2, ""}, {15, 17, ""}}, []part{{8, 9, "**\n\n**"}}, "**Milk**\n\n**eggs**",
@@ -75,22 +97,26 @@ func TestAFormatAndASplitOfTheSameWordsBothHoldInEitherOrder(t *testing.T) {
 	}
 }
 
-func TestAPropertyThatSomebodyHasJustChangedIsNotDeleted(t *testing.T) {
+func TestAPropertyIsTornIfOneDeletesWhereTheOtherChanges(t *testing.T) {
 	t.Parallel()
-	const two, one = "---\nStatus: Open\nClient: A\n---\nText", "---\nStatus: Open\n---\nText"
-	rename, line := []part{{4, 10, "Phase"}}, []part{{4, 17, ""}}
+	const text = "---\nStatus: Open\nClient: A\n---\nSome text"
+	line, block := []part{{4, 17, ""}}, []part{{0, 31, ""}}
 	for name, c := range map[string]struct {
-		text           string
-		change, delete []part
-		want           string
+		one, other []part
+		isTorn     bool
 	}{
-		"its name":         {two, rename, line, "---\nPhase: Open\nClient: A\n---\nText"},
-		"its value":        {two, []part{{12, 16, "Done"}}, line, "---\nStatus: Done\nClient: A\n---\nText"},
-		"the last one":     {one, rename, []part{{0, 21, ""}}, "---\nPhase: Open\n---\nText"},
-		"another property": {two, []part{{25, 26, "B"}}, line, "---\nClient: B\n---\nText"},
+		"its name":            {line, []part{{4, 10, "Phase"}}, true},
+		"its value":           {line, []part{{12, 16, "Done"}}, true},
+		"a replaced line":     {[]part{{4, 17, "Owner: Ben\n"}}, []part{{16, 16, "!"}}, true},
+		"all properties":      {block, []part{{26, 26, "cme"}}, true},
+		"another property":    {line, []part{{25, 26, "B"}}, false},
+		"typing in one value": {[]part{{15, 16, ""}}, []part{{16, 16, "!"}}, false},
+		"the text":            {[]part{{31, 36, ""}}, []part{{33, 33, "x"}}, false},
 	} {
-		if got := merged(t, c.text, c.change, c.delete); got != c.want {
-			t.Errorf("%s: got %q", name, got)
+		for _, e := range []collision.Edit{collided(t, text, c.one, c.other), collided(t, text, c.other, c.one)} {
+			if collision.TearsProperty(e) != c.isTorn {
+				t.Errorf("%s: %q", name, e.After)
+			}
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/frontmatter"
 )
 
 const marks = "(?:[*_]{1,3}|~~|==|`)"
@@ -13,8 +14,9 @@ const marks = "(?:[*_]{1,3}|~~|==|`)"
 var (
 	onlyMarks  = regexp.MustCompile("^" + marks + "$")
 	outerMarks = regexp.MustCompile("^" + marks + "|" + marks + "$")
-	// linePrefix matches the marks of quotes, items and tasks.
-	linePrefix = regexp.MustCompile(`^[ \t>]*(?:(?:[-*+]|\d+[.)]) +(?:\[[ xX]\] +)?)?`)
+	// linePrefix matches the marks of quotes, items, tasks and headings.
+	linePrefix = regexp.MustCompile(`^[ \t>]*(?:(?:[-*+]|\d+[.)]) +(?:\[[ xX]\] +)?)?(?:#{1,6} +)?`)
+	fence      = regexp.MustCompile("(?m)^[ \\t>]*(?:```|~~~)")
 )
 
 // splitPairs finds words that one has given or taken a format, such as bold, while the other has split their line.
@@ -24,10 +26,7 @@ func splitPairs(e Edit) []edit.Replacement {
 	if len(mine) < 2 && !slices.ContainsFunc(mine, breaksLine) {
 		return nil
 	}
-	theirs := e.theirs()
-	for i, p := range theirs {
-		theirs[i].At = e.Change.MapPos(p.At, 1)
-	}
+	theirs := moved(e.theirs(), e.Change)
 	return append(pairsAround(e.After, mine, theirs), pairsAround(e.After, theirs, mine)...)
 }
 
@@ -35,8 +34,7 @@ func breaksLine(p edit.Part) bool { return strings.Contains(p.Text, "\n") }
 
 // pairsAround looks for two parts of formatting that have a line break of splitting between them.
 func pairsAround(text string, formatting, splitting []edit.Part) (all []edit.Replacement) {
-	const most = 200 // parts; more is no gesture, and would take long
-	if len(formatting) > most || len(splitting) > most {
+	if len(formatting)+len(splitting) > most {
 		return nil
 	}
 	for i := 0; i+1 < len(formatting); i++ {
@@ -44,13 +42,12 @@ func pairsAround(text string, formatting, splitting []edit.Part) (all []edit.Rep
 		between := slices.DeleteFunc(slices.Clone(splitting), func(p edit.Part) bool {
 			return p.At < end(open) || end(p) > closing.At
 		})
-		var found []edit.Replacement
-		switch {
-		case !slices.ContainsFunc(between, breaksLine):
-		case addsMarks(open) && addsMarks(closing) && open.Text == closing.Text:
+		if !slices.ContainsFunc(between, breaksLine) || !changesMarks(open) || !changesMarks(closing) {
+			continue
+		}
+		found := removeInnerMarks(text, between)
+		if found == nil && open.Text != "" && open.Text == closing.Text {
 			found = pairEachLine(text, open, closing, between)
-		case open.Text+closing.Text == "" && open.To-open.From == closing.To-closing.From:
-			found = removeInnerMarks(text, open, between)
 		}
 		if len(found) > 0 {
 			all = append(all, found...)
@@ -60,7 +57,11 @@ func pairsAround(text string, formatting, splitting []edit.Part) (all []edit.Rep
 	return all
 }
 
-func addsMarks(p edit.Part) bool { return p.From == p.To && onlyMarks.MatchString(p.Text) }
+// changesMarks reports whether a part adds marks, or deletes as little as marks are.
+func changesMarks(p edit.Part) bool {
+	const longest = 3
+	return p.From == p.To && onlyMarks.MatchString(p.Text) || p.Text == "" && p.To-p.From <= longest
+}
 
 // pairEachLine gives each line between two new marks a pair of its own.
 func pairEachLine(text string, open, closing edit.Part, splits []edit.Part) (all []edit.Replacement) {
@@ -71,7 +72,10 @@ func pairEachLine(text string, open, closing edit.Part, splits []edit.Part) (all
 	whole, _ := edit.Slice(text, open.At, end(closing)) // empty after an error
 	inner, opens := strings.CutPrefix(whole, mark)
 	inner, closes := strings.CutSuffix(inner, mark)
-	if !opens || !closes || strings.Count(inner, "\n") != breaks {
+	if !opens || !closes || strings.Count(inner, "\n") != breaks || strings.Contains(inner, mark+"\n") {
+		return nil
+	}
+	if isLiteral(text, open.At) {
 		return nil
 	}
 	at := end(open)
@@ -100,14 +104,20 @@ func pairEachLine(text string, open, closing edit.Part, splits []edit.Part) (all
 	return all
 }
 
-// removeInnerMarks removes the marks by which a split has closed and opened a pair whose own marks are gone.
-func removeInnerMarks(text string, open edit.Part, splits []edit.Part) (all []edit.Replacement) {
+// isLiteral reports whether a place is in the properties, or in a block of code.
+func isLiteral(text string, at int) bool {
+	above, _ := edit.Slice(text, 0, at) // empty after an error
+	return len(above) < len(frontmatter.Find(text).Text) || len(fence.FindAllStringIndex(above, -1))%2 == 1
+}
+
+// removeInnerMarks removes the marks by which a split has closed and opened a pair that has ended before.
+func removeInnerMarks(text string, splits []edit.Part) (all []edit.Replacement) {
 	for _, p := range splits {
 		for _, at := range outerMarks.FindAllStringIndex(p.Text, -1) {
 			all = append(all, deletion(p.At+edit.Length(p.Text[:at[0]]), p.Text[at[0]:at[1]]))
 		}
 	}
-	if len(all) != 2 || all[0].Words != all[1].Words || len(all[0].Words) != open.To-open.From {
+	if len(all) != 2 || all[0].Words != all[1].Words {
 		return nil
 	}
 	above, _ := edit.Slice(text, 0, all[0].From) // empty after an error

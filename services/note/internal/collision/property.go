@@ -5,40 +5,48 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/frontmatter"
+	"noteworks.dev/services/note/internal/withheld"
 )
 
-// tornProperty takes back the deletion of a property that somebody else has just changed. Their new name or value
-// would be left, in front of the next line. As with two changes of a value, the first one is saved.
-func tornProperty(e Edit) []edit.Replacement {
+// TearsProperty reports whether one has deleted a piece of the properties where the other has changed them. The new
+// name or value would be left in front of the next line, or of the public text. No mend can tell what the deleted
+// line was, but a late change is merged by properties.
+func TearsProperty(e Edit) bool {
 	mine := e.Change.Parts()
-	if e.Change.Deleted() == 0 || mine[0].From >= frontmatter.MaxSize {
-		return nil
+	if len(mine) == 0 || mine[0].From > frontmatter.MaxSize {
+		return false
 	}
-	block := frontmatter.Find(e.Before)
-	length := edit.Length(block.Text)
-	if mine[0].From >= length || mine[len(mine)-1].To > length {
-		return nil
+	length := edit.Length(frontmatter.Find(e.Before).Text)
+	mine = slices.DeleteFunc(mine, func(p edit.Part) bool { return p.From >= length && p.From > 0 })
+	if len(mine) == 0 || len(mine) > most {
+		return false
+	}
+	for _, other := range e.theirs() {
+		for _, p := range mine {
+			touches := p.From <= end(other) && other.At <= p.To
+			// Without properties, the other may have deleted the last ones.
+			if touches && (deletesPiece(other) && other.At <= length || deletesPiece(p) && other.At < length) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// deletesPiece is false for Backspace.
+func deletesPiece(p edit.Part) bool { return p.To-p.From > 1 }
+
+// ShowsSection reports whether an edit publishes a withheld section in which another has just been made. Its author
+// may not have been asked, because it did not do that in their text.
+func ShowsSection(e Edit) bool {
+	mine := e.Change.Parts()
+	if len(mine) == 0 || mine[0].From > frontmatter.MaxSize {
+		return false
+	}
+	_, length := frontmatter.Withhold(e.Before) // in bytes, which are at least as many as units
+	if length == 0 || mine[0].From > length {
+		return false
 	}
 	theirs := e.theirs()
-	isTorn := func(entry frontmatter.Entry) bool {
-		from := edit.Length(block.Text[:entry.From])
-		to := from + edit.Length(block.Text[entry.From:entry.To])
-		deleted, fresh := 0, 0
-		for _, p := range mine {
-			deleted += max(0, min(to, p.To)-max(from, p.From))
-		}
-		for _, p := range theirs {
-			fresh += max(0, min(to, end(p))-max(from, p.At))
-		}
-		return deleted > 0 && fresh > 0 && deleted+fresh == to-from
-	}
-	if !slices.ContainsFunc(block.Entries, isTorn) {
-		return nil
-	}
-	var back []edit.Replacement
-	for _, p := range mine {
-		words, _ := edit.Slice(block.Text, p.From, p.To) // the change has been applied to it
-		back = append(back, insertion(p.At, words))
-	}
-	return back
+	return len(theirs) > 0 && theirs[0].At <= length && withheld.Shown(e.Before, e.After)
 }

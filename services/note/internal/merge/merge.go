@@ -61,6 +61,11 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	return resultOf(pieces), nil
 }
 
+// AsConflict returns a result that keeps savedText, and has all that differs in lateText as conflicts.
+func AsConflict(lateText, savedText string) Result {
+	return resultOf(conflict(texts{late: edit.PlainBreaks(lateText), saved: edit.PlainBreaks(savedText)}))
+}
+
 // run is what a part of a merge gets from the one around it.
 type run struct {
 	ctx   context.Context //nolint:containedctx // it lasts for one call of Merge

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/typing"
+	"noteworks.dev/services/note/internal/withheld"
 )
 
 // maxLateEdits limits a late change, because each edit copies the text.
@@ -76,6 +77,9 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		merged, err := merge.Merge(ctx, base, text, n.Body)
 		if err != nil {
 			return nil, err
+		}
+		if withheld.Shown(n.Body, merged.Text) && !withheld.Shown(base, text) { // so nobody has been asked
+			merged = merge.AsConflict(merged.Text, n.Body)
 		}
 		key := late.Edits[len(late.Edits)-1].Key
 		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key, TypedAt: late.TypedAt}

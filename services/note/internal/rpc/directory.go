@@ -7,6 +7,7 @@ import (
 
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
+	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
@@ -54,6 +55,9 @@ func (d Directory) Publishers(
 	res, err := d.client.ListPublishers(ctx, connect.NewRequest(req))
 	if err != nil {
 		return nil, err
+	}
+	if res.Msg.GetItself() != string(itself) { // a user service of 0.7.0 has left out its links
+		return nil, errs.Unavailable("upstream-unavailable", "Noteworks is being upgraded. Please try again.")
 	}
 	all := map[note.ID][]note.PersonID{}
 	for _, p := range res.Msg.GetPublishers() {

@@ -13,7 +13,8 @@ import (
 	"noteworks.dev/services/note/internal/note"
 )
 
-// Imported is a thread that comes with a new note. All its comments are the importer's.
+// Imported is a thread that comes with a new note. All its comments are the importer's. Visitors do not get it,
+// because nothing says whether they did at its source.
 type Imported struct {
 	// Quote is the words that it is about.
 	Quote    string
@@ -28,10 +29,11 @@ func OfNewNote(actor note.Actor, body string, given []Imported, now time.Time) (
 		bytes int64
 	)
 	for i, one := range given {
-		t, err := one.thread(actor, body, now.Add(time.Duration(i)*time.Microsecond)) // which keeps their order
+		t, err := one.thread(actor, now.Add(time.Duration(i)*time.Microsecond)) // which keeps their order
 		if err != nil {
 			return nil, err
 		}
+		t.anchorAt(body, one.Quote)
 		all = append(all, t)
 		bytes += int64(rowOf(actor.Workspace, "", &t).size())
 		if err := checkLimits(len(all), bytes); err != nil {
@@ -41,7 +43,7 @@ func OfNewNote(actor note.Actor, body string, given []Imported, now time.Time) (
 	return all, nil
 }
 
-func (from Imported) thread(actor note.Actor, body string, now time.Time) (Thread, error) {
+func (from Imported) thread(actor note.Actor, now time.Time) (Thread, error) {
 	t := Thread{Revision: 1, CreatedAt: now}
 	if n := len(from.Comments); n == 0 || n > MaxComments {
 		return t, errs.Conflict("too-many-comments", "A thread has 1 to %d comments.", MaxComments)
@@ -53,15 +55,19 @@ func (from Imported) thread(actor note.Actor, body string, now time.Time) (Threa
 		t.Comments = append(t.Comments, newComment(actor, CommentID(uuid.NewString()), text, now))
 	}
 	t.ID = ID(t.Comments[0].ID)
+	t.setSubject(Withheld)
 	if from.Resolved {
 		t.ResolvedAt, t.ResolvedBy = now, actor.Person
 	}
-	if before, _, found := strings.Cut(body, from.Quote); found && from.Quote != "" {
-		t.Quote, t.Anchor = note.Beginning(from.Quote, maxQuote), &Anchor{Version: 1}
-		t.Anchor.place(edit.Length(before), from.Quote)
-		t.setSubject(subjectOf(body, before, from.Quote))
-	}
 	return t, nil
+}
+
+// anchorAt places a thread at the first place of words, if the body has them.
+func (t *Thread) anchorAt(body, words string) {
+	if before, _, found := strings.Cut(body, words); found && words != "" {
+		t.Quote, t.Anchor = note.Beginning(words, maxQuote), &Anchor{Version: 1}
+		t.Anchor.place(edit.Length(before), words)
+	}
 }
 
 // SaveNew saves threads in the transaction that creates their note. That needs no events: nobody has it open.

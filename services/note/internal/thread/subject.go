@@ -8,7 +8,7 @@ import (
 
 // Subject says whether a public link would have shown a thread's words when it was started,
 // and at each reply or edit. It is empty for a thread
-// about the whole note, and for one that an earlier release has started or changed.
+// about the whole note, and for one that an earlier release has started or changed. An imported one is Withheld.
 //
 // Each comment has it, so it is stored and archived with them, and outlasts the first one.
 type Subject string

@@ -45,6 +45,15 @@ func (t Trees) PublishesBelow(ctx context.Context, actor note.Actor, id note.ID)
 	return t.anyPublished(ctx, actor.Workspace, access.IDs(path), "")
 }
 
+// IsPublic reports whether any link shows a note that the actor sees.
+func (t Trees) IsPublic(ctx context.Context, actor note.Actor, id note.ID) (bool, error) {
+	path, err := t.openPath(ctx, actor, id, note.ToRead)
+	if err != nil {
+		return false, err
+	}
+	return t.anyPublished(ctx, actor.Workspace, access.IDs(path), id)
+}
+
 // UnlessPublic runs an edit of a note. If that is refused because it would show withheld text, and no link shows the
 // note, it runs again with the permission. The edit itself cannot ask for links, because it holds the note's lock.
 func (t Trees) UnlessPublic(ctx context.Context, actor note.Actor, id note.ID, edit func(note.Actor) error) error {
@@ -52,11 +61,7 @@ func (t Trees) UnlessPublic(ctx context.Context, actor note.Actor, id note.ID, e
 	if !errors.Is(refusal, withheld.ErrWouldShow) {
 		return refusal
 	}
-	path, err := t.openPath(ctx, actor, id, note.ToRead)
-	if err != nil {
-		return err
-	}
-	if isPublic, err := t.anyPublished(ctx, actor.Workspace, access.IDs(path), id); err != nil || isPublic {
+	if isPublic, err := t.IsPublic(ctx, actor, id); err != nil || isPublic {
 		return cmp.Or(err, refusal)
 	}
 	actor.MayShowWithheld = true

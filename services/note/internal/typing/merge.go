@@ -81,6 +81,10 @@ func (m *merger) Add(t typed) error {
 	if err != nil {
 		return err
 	}
+	met := collision.Edit{Change: change, Before: m.Note.Body, After: body, Earlier: m.earlier(t)}
+	if t.Seen != 0 && len(met.Earlier) > 0 && (collision.TearsProperty(met) || collision.ShowsSection(met)) {
+		return errLate()
+	}
 	if !t.MayShowWithheld && withheld.Shown(m.Note.Body, body) {
 		return withheld.ErrWouldShow
 	}
@@ -93,11 +97,12 @@ func (m *merger) Add(t typed) error {
 	if len(m.edits) == 0 || t.TypedAt.Before(m.typedAt) {
 		m.typedAt = t.TypedAt
 	}
-	before := m.Note.Body
 	m.Note.Body = body
 	m.deleted += change.Deleted()
 	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change})
-	m.mend(t, before)
+	if len(met.Earlier) > 0 {
+		m.mend(t.By, met)
+	}
 	m.Note.Viewer, m.Note.ViewerName = t.By, ""
 	if m.Note.Version == m.first {
 		m.Note.Touch(t.At)
@@ -106,26 +111,27 @@ func (m *merger) Add(t typed) error {
 	return nil
 }
 
-// mend adds an edit if the last one and those that its author had not seen have broken each other's Markdown.
-func (m *merger) mend(t typed, before string) {
+// earlier returns the edits that were saved while t was made. Up to its base, its author's are from the same editor.
+func (m *merger) earlier(t typed) (all []collision.Earlier) {
 	versions, _ := m.Versions.Since(cmp.Or(t.Seen, t.Version), m.first) // Add has found them
-	last := len(m.edits) - 1
-	e := collision.Edit{Change: m.edits[last].Change, Before: before, After: m.Note.Body}
-	for _, v := range append(slices.Clip(versions), edit.Version{Edits: m.edits[:last]}) {
-		for _, unseen := range v.Edits {
-			e.Unseen = append(e.Unseen, unseen.Change)
+	for _, v := range append(slices.Clip(versions), m.made()) {
+		for _, e := range v.Edits {
+			isSeen := v.Version <= int(t.Version) && e.ActorID == string(t.By)
+			all = append(all, collision.Earlier{Change: e.Change, IsSeen: isSeen})
 		}
 	}
-	if len(e.Unseen) == 0 {
-		return
-	}
-	change := collision.Mend(e)
+	return all
+}
+
+// mend adds an edit if the last one and those that its author had not seen have broken each other's Markdown.
+func (m *merger) mend(by note.PersonID, last collision.Edit) {
+	change := collision.Mend(last)
 	if change.Empty() {
 		return
 	}
-	if body, err := change.Apply(e.After); err == nil && len(body) <= note.MaxBody {
+	if body, err := change.Apply(last.After); err == nil && len(body) <= note.MaxBody {
 		m.Note.Body = body
-		m.edits = append(m.edits, edit.Edit{Key: uuid.NewString(), ActorID: string(t.By), Change: change})
+		m.edits = append(m.edits, edit.Edit{Key: uuid.NewString(), ActorID: string(by), Change: change})
 	}
 }
 

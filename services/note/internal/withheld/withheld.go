@@ -3,7 +3,6 @@
 package withheld
 
 import (
-	"iter"
 	"strings"
 	"unicode"
 
@@ -15,23 +14,66 @@ import (
 // ErrWouldShow refuses such an edit, unless the actor has MayShowWithheld.
 var ErrWouldShow = errs.Conflict("shows-withheld",
 	"Visitors of this public note would see text that they do not get now: properties, or the settings of a view. "+
-		"Keep the lines around that text. To publish it, edit the note in the app, or add ?showWithheld=true.")
+		"Keep the lines around that text. To publish it, edit the note in the app. "+
+		"A request to the API can add ?showWithheld=true.")
 
-// Shown reports whether a line, or its name before a colon, has left the withheld part of a text, and has appeared in
-// the public one. It needs no positions, because an edit may replace the whole text.
+// Shown reports whether a line has left the withheld part of a text, and has appeared in the public one. It needs no
+// positions, because an edit may replace the whole text.
 func Shown(before, after string) bool {
 	publicBefore, hiddenBefore := split(before)
 	if hiddenBefore == "" {
 		return false
 	}
 	publicAfter, hiddenAfter := split(after)
-	if hiddenAfter == hiddenBefore {
+	if hiddenAfter == hiddenBefore || publicAfter == publicBefore {
 		return false
 	}
 	lost, gained := surplus(hiddenBefore, hiddenAfter), surplus(publicAfter, publicBefore)
-	for piece, count := range lost {
-		if count > 0 && gained[piece] > 0 {
+	return hasSameLine(lost, gained) || hasSameName(lost, gained) || hasPairInside(lost, gained)
+}
+
+func hasSameLine(lost, gained map[string]bool) bool {
+	for line := range lost {
+		if gained[line] && lettersOf(line) != "" {
 			return true
+		}
+	}
+	return false
+}
+
+// hasSameName finds a property that has become text together with its fence, whatever its value is now.
+func hasSameName(lost, gained map[string]bool) bool {
+	names := map[string]bool{}
+	for line := range lost {
+		name, _ := pairOf(line)
+		names[name] = name != ""
+	}
+	hasFence, hasName := false, false
+	for line := range gained {
+		name, _ := pairOf(line)
+		hasFence, hasName = hasFence || strings.HasSuffix(line, "--"), hasName || names[name]
+	}
+	return hasFence && hasName
+}
+
+// hasPairInside finds a name with its value among other words or marks.
+func hasPairInside(lost, gained map[string]bool) bool {
+	const most = 200 // searches of the text; hasSameLine has compared all lines
+	var letters strings.Builder
+	for line := range gained {
+		letters.WriteString(lettersOf(line) + "\n")
+	}
+	searches := 0
+	for line := range lost {
+		name, value := pairOf(line)
+		if name == "" || value == "" {
+			continue
+		}
+		if strings.Contains(letters.String(), name+value) {
+			return true
+		}
+		if searches++; searches == most {
+			break
 		}
 	}
 	return false
@@ -50,32 +92,30 @@ func split(text string) (public, hidden string) {
 	return public, strings.Join(parts, "\n")
 }
 
-// surplus counts how much more often each piece is in a than in b.
-func surplus(a, b string) map[string]int {
-	counts := map[string]int{}
-	for piece := range pieces(a) {
-		counts[piece]++
+// surplus returns the lines that a has more often than b.
+func surplus(a, b string) map[string]bool {
+	counts, more := map[string]int{}, map[string]bool{}
+	for line := range strings.FieldsFuncSeq(b, isBreak) {
+		counts[strings.TrimSpace(line)]++
 	}
-	for piece := range pieces(b) {
-		counts[piece]--
-	}
-	return counts
-}
-
-// pieces returns the letters and digits of each line, and those before its first colon.
-func pieces(text string) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
-			whole := lettersOf(line)
-			if whole != "" && !yield(whole) {
-				return
-			}
-			colon := strings.IndexAny(line, ":：")
-			if name := lettersOf(line[:max(0, colon)]); name != "" && !yield(name+":") {
-				return
-			}
+	for line := range strings.FieldsFuncSeq(a, isBreak) {
+		line = strings.TrimSpace(line)
+		if counts[line]--; counts[line] < 0 {
+			more[line] = true
 		}
 	}
+	return more
+}
+
+func isBreak(r rune) bool { return r == '\n' || r == '\r' }
+
+// pairOf returns the letters and digits before and behind a line's first colon.
+func pairOf(line string) (name, value string) {
+	colon := strings.IndexAny(line, ":：")
+	if colon < 0 {
+		return "", ""
+	}
+	return lettersOf(line[:colon]), lettersOf(line[colon:])
 }
 
 func lettersOf(text string) string {

@@ -13,18 +13,23 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		before, after string
 		isShown       bool
 	}{
-		"text above the properties":   {block, "Hi\n" + block, true},
-		"the same, with a new value":  {block, "Hi\n---\nPay: 6\n---\n", true},
-		"the only colon is deleted":   {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
-		"an empty line in a section":  {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
-		"a view's fence is broken":    {view, view[1:], true},
-		"a view becomes other code":   {view, "```\n" + view, true},
-		"a property changes":          {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
-		"the properties are deleted":  {block + "Pay: 5", "Pay: 5", false},
-		"the text repeats a property": {block, block + "Pay: 5", false},
-		"a view is moved":             {view + "Text\n", "Text\n" + view, false},
-		"a view is deleted":           {view + "Text", "Text", false},
-		"nothing was withheld":        {"Text", "Text\n" + block, false},
+		"text above the properties":     {block, "Hi\n" + block, true},
+		"the same, with a new value":    {block, "Hi\n---\nPay: 6\n---\n", true},
+		"the only colon is deleted":     {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
+		"an empty line in a section":    {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
+		"a view's fence is broken":      {view, view[1:], true},
+		"a view becomes other code":     {view, "```\n" + view, true},
+		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
+		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
+		"a view's first line is joined": {view, "```base filters: Client == \"Acme\"\n```\n", true},
+		"a name is used anew":           {block, "Pay: ask Ben", false},
+		"a tag becomes a heading":       {"---\ntags:\n  - Plan\n---\n", "# Plan", false},
+		"a property changes":            {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
+		"the properties are deleted":    {block + "Pay: 5", "Pay: 5", false},
+		"the text repeats a property":   {block, block + "Pay: 5", false},
+		"a view is moved":               {view + "Text\n", "Text\n" + view, false},
+		"a view is deleted":             {view + "Text", "Text", false},
+		"nothing was withheld":          {"Text", "Text\n" + block, false},
 	} {
 		if got := withheld.Shown(c.before, c.after); got != c.isShown {
 			t.Errorf("%s: got %t", name, got)

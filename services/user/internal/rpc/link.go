@@ -217,7 +217,7 @@ func (s *directoryService) ListPublishers(ctx context.Context, req *connect.Requ
 		return nil, errs.Invalid("invalid-id", "Give the ids of at most %d notes.", most)
 	}
 	links, err := s.links.Below(ctx, in, notes, req.Msg.GetItself())
-	answer := &userv1.Publishers{}
+	answer := &userv1.Publishers{Itself: req.Msg.GetItself()}
 	for _, l := range links {
 		answer.Publishers = append(answer.Publishers, &userv1.Publishers_Publisher{NoteId: string(l.Note), UserId: string(l.By)})
 	}

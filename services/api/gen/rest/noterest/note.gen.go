@@ -498,7 +498,7 @@ type NewNote struct {
 	// CreatedAt When it was first written, for a note that comes from elsewhere. Default: now.
 	CreatedAt *time.Time `json:"createdAt,omitempty"`
 
-	// Extras Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+	// Extras Only for `POST /api/v1/import`. They are saved together with a new note. The threads notify nobody, and visitors do not get them.
 	Extras *NoteExtras `json:"extras,omitempty"`
 
 	// Id A UUID for the note. If one sees a note with it, that one is the answer. 409 `id-taken` for that of a deleted note.
@@ -582,7 +582,7 @@ type NoteChange struct {
 	Title    *string       `json:"title,omitempty"`
 }
 
-// NoteExtras Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+// NoteExtras Only for `POST /api/v1/import`. They are saved together with a new note. The threads notify nobody, and visitors do not get them.
 type NoteExtras struct {
 	Archived *bool             `json:"archived,omitempty"`
 	Pinned   *bool             `json:"pinned,omitempty"`
@@ -1360,6 +1360,9 @@ type GetPublicParams struct {
 
 	// Below Also say whether a link would show a new note below this one.
 	Below *bool `form:"below,omitempty" json:"below,omitempty"`
+
+	// Shown Also say whether any link shows this note, also one of its own.
+	Shown *bool `form:"shown,omitempty" json:"shown,omitempty"`
 }
 
 // RestoreNoteParams defines parameters for RestoreNote.
@@ -3207,6 +3210,14 @@ func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "below", c.Request.URL.Query(), &params.Below, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter below: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "shown" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "shown", c.Request.URL.Query(), &params.Shown, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter shown: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -5913,6 +5924,7 @@ type GetPublicResponseObject interface {
 type GetPublic200JSONResponse struct {
 	Above bool  `json:"above"`
 	Below *bool `json:"below,omitempty"`
+	Shown *bool `json:"shown,omitempty"`
 
 	// Withheld What visitors miss although members see it in the text.
 	Withheld *Withheld `json:"withheld,omitempty"`

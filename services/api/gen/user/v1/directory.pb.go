@@ -327,7 +327,7 @@ type ListPublishersRequest struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	NoteIds     []string               `protobuf:"bytes,2,rep,name=note_ids,json=noteIds,proto3" json:"note_ids,omitempty"`
-	// One of the notes, whose links count also if they show nothing below it. 0.7.0 ignores it.
+	// One of the notes, whose links count also if they show nothing below it.
 	Itself        string `protobuf:"bytes,3,opt,name=itself,proto3" json:"itself,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -385,8 +385,10 @@ func (x *ListPublishersRequest) GetItself() string {
 }
 
 type Publishers struct {
-	state         protoimpl.MessageState  `protogen:"open.v1"`
-	Publishers    []*Publishers_Publisher `protobuf:"bytes,1,rep,name=publishers,proto3" json:"publishers,omitempty"`
+	state      protoimpl.MessageState  `protogen:"open.v1"`
+	Publishers []*Publishers_Publisher `protobuf:"bytes,1,rep,name=publishers,proto3" json:"publishers,omitempty"`
+	// As in the request. Not set by 0.7.0 and earlier releases.
+	Itself        string `protobuf:"bytes,2,opt,name=itself,proto3" json:"itself,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -426,6 +428,13 @@ func (x *Publishers) GetPublishers() []*Publishers_Publisher {
 		return x.Publishers
 	}
 	return nil
+}
+
+func (x *Publishers) GetItself() string {
+	if x != nil {
+		return x.Itself
+	}
+	return ""
 }
 
 type Publishers_Publisher struct {
@@ -509,12 +518,13 @@ const file_user_v1_directory_proto_rawDesc = "" +
 	"\x15ListPublishersRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x19\n" +
 	"\bnote_ids\x18\x02 \x03(\tR\anoteIds\x12\x16\n" +
-	"\x06itself\x18\x03 \x01(\tR\x06itself\"\x8a\x01\n" +
+	"\x06itself\x18\x03 \x01(\tR\x06itself\"\xa2\x01\n" +
 	"\n" +
 	"Publishers\x12=\n" +
 	"\n" +
 	"publishers\x18\x01 \x03(\v2\x1d.user.v1.Publishers.PublisherR\n" +
-	"publishers\x1a=\n" +
+	"publishers\x12\x16\n" +
+	"\x06itself\x18\x02 \x01(\tR\x06itself\x1a=\n" +
 	"\tPublisher\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x17\n" +
 	"\auser_id\x18\x02 \x01(\tR\x06userId2\xa5\x02\n" +

@@ -237,7 +237,7 @@ export type NewNote = {
 };
 
 /**
- * Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+ * Only for `POST /api/v1/import`. They are saved together with a new note. The threads notify nobody, and visitors do not get them.
  */
 export type NoteExtras = {
     pinned?: boolean;
@@ -1563,6 +1563,10 @@ export type GetPublicData = {
          * Also say whether a link would show a new note below this one.
          */
         below?: boolean;
+        /**
+         * Also say whether any link shows this note, also one of its own.
+         */
+        shown?: boolean;
     };
     url: '/api/v1/notes/{id}/public';
 };
@@ -1583,6 +1587,7 @@ export type GetPublicResponses = {
     200: {
         above: boolean;
         below?: boolean;
+        shown?: boolean;
         withheld?: Withheld;
     };
 };

@@ -5,13 +5,13 @@ import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import { useNotices } from '@/ui/notices'
-import { usePublicState } from '../../sharing/public'
+import { useIsPublic } from '../../sharing/public'
 import { WithheldGuard } from './withheld'
 
 /** Asks before an edit of a public note shows withheld text to visitors. */
 const props = defineProps<{ note?: Note; view: () => EditorView | undefined }>()
 const notices = useNotices()
-const publicState = usePublicState()
+const isPublic = useIsPublic()
 const open = ref(false)
 const words = ref('')
 
@@ -20,8 +20,8 @@ function ask(published: string) {
   open.value = true
 }
 const guard = new WithheldGuard({
-  mayBePublic: () => !!props.note && publicState.mayBePublic(props.note),
-  prepare: () => props.note && publicState.refresh(props.note),
+  view: () => props.view(),
+  isPublic: () => !!props.note && isPublic(props.note),
   ask,
 })
 

@@ -31,6 +31,10 @@ export class Requests {
     return this.retried(() => upload(this.send, file, () => undefined))
   }
 
+  mark(note: string, mark: 'pin' | 'archive'): Promise<void> {
+    return this.request(`/api/v1/notes/${note}/${mark}`, { method: 'PUT' })
+  }
+
   /** Adds a thread to a new note, whose body is `text`. Its ids are derived from `name`. */
   async discuss(
     note: string,

@@ -60,21 +60,25 @@ it('the one request that creates a note brings its pin and its comments', async 
   expect(workspace.note('Plan')!.extras).toMatchObject({ pinned: true, threads })
 })
 
-it('comments that are too large for that request follow the note', async () => {
+it.each([
+  [413, 'body-too-large'],
+  [400, 'unknown-field'],
+])('after %i %s, the pin and the comments follow the note', async (status, code) => {
   const plan = await planFor({ sources: [source('Plan.md', exported)], problems: [] }, {}, () => undefined)
   const steps = await placeNotes(plan, await Existing.read(new Workspace().send, 'ann'), {})
   const accepted: unknown[] = []
-  const answer = (body: unknown) => {
-    const { items } = body as NewNotes
-    if (items?.[0]!.extras?.threads?.length) throw new ApiError(413, 'body-too-large', '', 't')
-    accepted.push(body)
+  const answer = (path: string, body: unknown) => {
+    const { items } = (body ?? {}) as NewNotes
+    if (items?.[0]!.extras) throw new ApiError(status, code, '', 't')
+    accepted.push(body ?? path.split('/').at(-1))
     return { items }
   }
-  const send: Send = <T>(_: string, { body }: Request = {}) => Promise.resolve().then(() => answer(body) as T)
+  const send: Send = <T>(path: string, { body }: Request = {}) => Promise.resolve().then(() => answer(path, body) as T)
 
   await new Import(plan, steps, send, { progress: () => undefined }).run()
   expect(accepted).toMatchObject([
-    { items: [{ title: 'Plan', extras: { pinned: true } }] },
+    { items: [{ title: 'Plan' }] },
+    'pin',
     { body: '**Ann** (2026-01-02): Which?', anchor: { from: 4, to: 10 } },
     { resolved: true },
   ])

@@ -1,4 +1,4 @@
-import type { ImportedNote, ImportedThread, NewNote, NoteExtras } from '@/api/gen/note'
+import type { ImportedNote, NewNote, NoteExtras } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { explain } from '@/ui/failure'
@@ -41,7 +41,7 @@ interface Sent extends Pick<Step, 'parentId' | 'missingFiles'> {
   draft: Draft
   extras?: NoteExtras
   /** Those that were refused together with the note. */
-  lateThreads?: ImportedThread[]
+  lateExtras?: NoteExtras
 }
 
 /** Imports what was planned. Stops when `signal` aborts, or throws when nothing more can be imported. */
@@ -206,14 +206,14 @@ export class Import {
     }
   }
 
-  /** A note that is too deep for a tree comes beside its parent. Comments that it cannot carry follow it. */
+  /** A note that is too deep for a tree comes beside its parent. Extras that it cannot carry follow it. */
   private async alone(one: Sent): Promise<ImportedNote | undefined> {
     try {
       return (await this.requests.create([this.newNote(one)]))[0]
     } catch (err) {
-      if (isAboutComments(err) && one.extras?.threads?.length) {
-        one.lateThreads = one.extras.threads
-        one.extras = { ...one.extras, threads: [] }
+      if (isAboutExtras(err) && one.extras) {
+        one.lateExtras = one.extras
+        one.extras = undefined
         return this.alone(one)
       }
       const parent = this.parentOf(one) ?? ''
@@ -226,11 +226,13 @@ export class Import {
 
   /** Adds what belongs to notes that are written. A later import can tell which files are missing. */
   private async complete(some: Sent[]): Promise<void> {
-    for (const { draft, missingFiles, lateThreads = [] } of some) {
+    for (const { draft, missingFiles, lateExtras = {} } of some) {
       const { id, found, body, files } = draft
       const attempt = (part: string | undefined, work: Promise<unknown>) =>
         work.catch((err: unknown) => this.refused(placeOf(found, part), err))
-      for (const [at, thread] of lateThreads.entries()) {
+      if (lateExtras.pinned) await attempt(undefined, this.requests.mark(id, 'pin'))
+      if (lateExtras.archived) await attempt(undefined, this.requests.mark(id, 'archive'))
+      for (const [at, thread] of (lateExtras.threads ?? []).entries()) {
         await attempt(thread.comments[0], this.requests.discuss(id, body, `${id} ${at}`, thread))
       }
       for (const { id: file, name, content } of files.values()) {
@@ -251,8 +253,10 @@ export class Import {
 /** A full workspace, or one that cannot be reached, refuses all other notes, too. */
 const endsImport = (err: unknown) => !(err instanceof ApiError) || err.temporary || err.full
 
-const isAboutComments = (err: unknown) =>
-  err instanceof ApiError && /^(?:too-many-(?:threads|comments)|invalid-text|body-too-large)$/.test(err.code)
+/** A server of 0.7.0 knows none. */
+const isAboutExtras = (err: unknown) =>
+  err instanceof ApiError &&
+  /^(?:too-many-(?:threads|comments)|invalid-text|body-too-large|unknown-field)$/.test(err.code)
 
 /** The titles of a note and those above it. */
 function tagsOf(one: Step | undefined): string[] {
