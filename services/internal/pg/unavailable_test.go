@@ -103,13 +103,15 @@ func requireToldOfAHang(t *testing.T, work func(*pg.DB) error) {
 	db := w.Open(t, impatient(w), telemetry.Discard())
 	defer db.Close()
 	servicetest.Eventually(t, "a first connection, for which a busy machine takes longer", func() bool { return work(db) == nil })
-	// As at a service's start. Otherwise the timeout of a new connection would end the wait, too.
-	if err := db.Await(t.Context(), (&told{}).say, func(context.Context) error { return nil }); err != nil {
-		t.Fatal(err)
-	}
 	w.Server.Freeze()
 	for range 3 {
-		requireUnavailable(t, "frozen", func() error { return work(db) })
+		requireUnavailable(t, "frozen", func() error {
+			err := work(db)
+			if errs.CodeOf(err) != "database-unavailable" { // a caller who has waited for seconds is told "busy"
+				t.Errorf("told %v", err)
+			}
+			return err
+		})
 	}
 	w.Server.Thaw()
 	servicetest.Eventually(t, "work goes on", func() bool { return work(db) == nil })
