@@ -13,7 +13,6 @@ import (
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // previews simulates the user service's previews of links: one, in the workspace at localhost.
@@ -75,9 +74,9 @@ func TestAPreviewIsEscapedAndOfItsWorkspaceOnly(t *testing.T) {
 	w := startWithLink(t)
 	const preview = `<meta property="og:type" content="article"><meta property="og:title" content="&#34;&gt;&lt;script&gt;alert(1)&lt;/script&gt;">` +
 		`<meta property="og:description" content="First &amp; last">`
-	servicetest.Eventually(t, "the preview, for which a page waits only a second", func() bool {
-		return strings.Contains(w.call(http.MethodGet, "/p/"+secretOfLink, nil, nil).body, preview)
-	})
+	if a := w.call(http.MethodGet, "/p/"+secretOfLink, nil, nil); !strings.Contains(a.body, preview) {
+		t.Errorf("%d %s", a.status, a.body)
+	}
 	for what, a := range map[string]answer{
 		"a wrong link":      w.call(http.MethodGet, "/p/OTHER", nil, nil),
 		"another workspace": w.call(http.MethodGet, "/p/"+secretOfLink, http.Header{"Host": {"other.localhost"}}, nil),

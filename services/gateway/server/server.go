@@ -143,6 +143,7 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 		App:         s.app,
 		PublicPath:  s.cfg.PublicPath,
 		Links:       userv1connect.NewLinkServiceClient(exchange, s.cfg.UserRPCURL, options...),
+		PreviewTime: s.cfg.UserTimeout / 2,
 		Trusted:     s.cfg.TrustedProxies,
 
 		AllowedOrigins: s.cfg.Live.AllowedOrigins,

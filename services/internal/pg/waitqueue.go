@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxWait is how long a caller waits for its turn while the server answers others. It is shorter
-	// than a request may take.
+	// than a request may take. A longer Config.AcquireTimeout replaces it.
 	maxWait = 5 * time.Second
 	// waitersPerConn limits how many callers wait at the same time, for each connection of the pool.
 	waitersPerConn = 16
@@ -57,7 +57,7 @@ func await[T any](ctx context.Context, q *waitQueue, answers <-chan T, acquired 
 			return none, ctx.Err()
 		case <-timer.C:
 		}
-		late := time.Since(began) >= maxWait
+		late := time.Since(began) >= max(maxWait, q.timeout)
 		if acquired != nil && acquired.Load() != 0 {
 			late = time.Since(time.Unix(0, acquired.Load())) >= answerWithin
 		}

@@ -32,8 +32,7 @@ import (
 )
 
 const (
-	// MaxDeadline limits the duration of a call, whatever its caller requests. It is also the
-	// default.
+	// MaxDeadline limits the duration of a call, whatever its caller requests, unless Server.Deadline is longer.
 	MaxDeadline = 10 * time.Second
 
 	// maxMessage is below httpserver.MaxBody, so that this limit applies first. Only the answer of
@@ -48,6 +47,9 @@ const (
 //	s.Mount(userv1connect.NewDirectoryServiceHandler(directory, s.Options()...))
 //	s.Allow("note", userv1connect.DirectoryServiceFindPersonByEmailProcedure)
 type Server struct {
+	// Deadline replaces MaxDeadline if it is longer. Set it before Options is called.
+	Deadline time.Duration
+
 	mux     *http.ServeMux
 	callers CallerVerifier
 	allowed map[string][]string // procedure → callers
@@ -108,7 +110,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.traced.Se
 func (s *Server) Options() []connect.HandlerOption {
 	return []connect.HandlerOption{
 		connect.WithRequestGate(s.admit),
-		connect.WithInterceptors(serving{s.tel}),
+		connect.WithInterceptors(serving{s.tel, max(MaxDeadline, s.Deadline)}),
 		connect.WithRecover(s.recovered),
 		connect.WithReadMaxBytes(maxMessage),
 		strictly(),
@@ -151,11 +153,14 @@ func (s *Server) recovered(_ context.Context, _ connect.Spec, _ http.Header, p a
 
 // serving adds to each procedure the translation of errors, and a deadline unless it streams: then
 // httpserver has it.
-type serving struct{ tel *telemetry.Telemetry }
+type serving struct {
+	tel      *telemetry.Telemetry
+	deadline time.Duration
+}
 
 func (i serving) WrapUnary(next connect.UnaryFunc) connect.UnaryFunc {
 	return func(ctx context.Context, req connect.AnyRequest) (connect.AnyResponse, error) {
-		ctx, cancel := context.WithTimeout(telemetry.WithLog(ctx, i.tel.Log), MaxDeadline)
+		ctx, cancel := context.WithTimeout(telemetry.WithLog(ctx, i.tel.Log), i.deadline)
 		defer cancel()
 		res, err := next(ctx, req)
 		if err != nil {

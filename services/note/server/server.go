@@ -228,6 +228,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)
+	inner.Deadline = cfg.RequestTimeout
 	rpc.MountUsage(inner, usage.Meter{DB: db}, api.Identities, cfg.Now)
 	health.Mount(inner, s.db, s.bus, s.outbox, "operator", "user")
 	rpc.MountData(inner, api.Identities)
@@ -250,6 +251,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		archivev1connect.ArchiveServiceDumpWorkspaceProcedure)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(),
 		httpserver.WithListener(cfg.Listeners[cfg.RPCAddr]), httpserver.WithLinger(cfg.ShutdownLinger),
+		httpserver.WithRequestTimeout(max(httpserver.RequestTimeout, cfg.RequestTimeout)),
 		httpserver.WithStreams(func(r *http.Request) bool {
 			return transfer.Streams(r) || rpc.MovesFiles(r)
 		}))

@@ -47,7 +47,7 @@ type world struct {
 
 // shared is the service on which newWorkspace creates workspaces.
 var shared = testenv.Share(func(t testing.TB) *world { //nolint:gochecknoglobals // TestMain stops it
-	w := startWorld(t)
+	w := startWorld(t, func(c *server.Config) { c.Database.AcquireTimeout = timeout })
 	w.userEvents()
 	return w
 })

@@ -194,6 +194,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)
+	inner.Deadline = cfg.RequestTimeout
 	rpc.Mount(inner, workspaces, sessions, accounts, groups, links, s.tel)
 	rpc.MountPeople(inner, workspaces, sessions, accounts, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, s.limit("api token", cfg.AddressPerMinute, cfg.AddressBurst))
@@ -205,6 +206,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	transfer.Mount(inner, name, part, part.State, s.tel)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(),
 		httpserver.WithListener(cfg.Listeners[cfg.RPCAddr]), httpserver.WithLinger(cfg.ShutdownLinger),
+		httpserver.WithRequestTimeout(max(httpserver.RequestTimeout, cfg.RequestTimeout)),
 		httpserver.WithStreams(transfer.Streams))
 
 	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)

@@ -52,7 +52,7 @@ type change func(*server.Config)
 
 // shared is the service on which newWorkspace creates workspaces.
 var shared = testenv.Share(func(t testing.TB) *world { //nolint:gochecknoglobals // TestMain stops it
-	w := startWorld(t)
+	w := startWorld(t, func(c *server.Config) { c.Database.AcquireTimeout = timeout })
 	// Tests check this log for errors, so a test that causes one must fail the run also if it is the last.
 	t.Cleanup(func() { w.logs.RequireNoErrors(t) })
 	return w

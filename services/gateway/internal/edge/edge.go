@@ -21,6 +21,7 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
+	"time"
 
 	"noteworks.dev/services/api/audience"
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
@@ -61,6 +62,7 @@ type Handler struct {
 	App         *web.App
 	Sites       *sites.Handler
 	Links       userv1connect.LinkServiceClient
+	PreviewTime time.Duration
 	Trusted     []netip.Prefix
 	// AllowedOrigins are the other sites whose pages may use /mcp.
 	AllowedOrigins []string

@@ -16,7 +16,7 @@ import (
 	"noteworks.dev/services/internal/httpserver"
 )
 
-// previewTime is how long a page waits for its preview.
+// previewTime is how long a page waits for its preview, unless PreviewTime is longer.
 const previewTime = time.Second
 
 // site keeps the path out of logs and traces, because it has a note's title.
@@ -40,7 +40,7 @@ func (d *Handler) preview(r *http.Request, in tenant.Workspace) web.Preview {
 	if in.ID == "" || in.Suspended || d.count(r, in) != nil {
 		return web.Preview{}
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), previewTime)
+	ctx, cancel := context.WithTimeout(r.Context(), max(previewTime, d.PreviewTime))
 	defer cancel()
 	found, err := d.Links.GetLinkPreview(ctx, connect.NewRequest(&userv1.GetLinkPreviewRequest{
 		WorkspaceId: in.ID, Secret: strings.TrimPrefix(r.URL.Path, visitor.LinkPrefix),
