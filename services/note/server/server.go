@@ -203,7 +203,8 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	files, trees := file.Store{DB: db, Storage: contents}, tree.Trees{DB: db, Links: users}
 	admit := s.admission
 	api := rest.API{
-		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Rewrite: rewrite.Notes{DB: db}, Search: search.Notes{DB: db}, History: history.History{DB: db},
+		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db, cfg.RequestTimeout),
+		Rewrite: rewrite.Notes{DB: db}, Search: search.Notes{DB: db}, History: history.History{DB: db},
 		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db, Trees: trees},
 		Trees: trees, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now),

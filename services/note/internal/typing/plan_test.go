@@ -42,8 +42,12 @@ func newCounted(t *testing.T) *counted {
 	db := w.Open(t, w.Config, tel)
 	c := &counted{
 		t: t, world: w, db: db, note: "0190a5b4-0000-7000-8000-000000000003", version: 1,
-		ann:   note.Actor{Workspace: "0190a5b4-0000-7000-8000-000000000001", Person: "0190a5b4-0000-7000-8000-000000000002"},
-		queue: typing.NewQueue(&postgres.DB{DB: db, Clock: time.Now, Outbox: outbox.New(db, natstest.Start(t).Bus(t, "note", tel), outbox.Config{Stream: event.StreamNote, Source: "note"}, tel)}),
+		ann: note.Actor{Workspace: "0190a5b4-0000-7000-8000-000000000001", Person: "0190a5b4-0000-7000-8000-000000000002"},
+		queue: typing.NewQueue(&postgres.DB{
+			DB: db, Clock: time.Now,
+			Outbox: outbox.New(db, natstest.Start(t).Bus(t, "note", tel),
+				outbox.Config{Stream: event.StreamNote, Source: "note"}, tel),
+		}, time.Minute),
 	}
 	c.insert(`select $2::uuid, $3::uuid`, string(c.ann.Person), string(c.note))
 	return c

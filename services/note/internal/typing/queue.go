@@ -23,7 +23,8 @@ const (
 	maxNotes = 256
 	// maxWriters is how many writes wait for their transaction.
 	maxWriters = 2048
-	// writeTimeout limits a transaction, so that a server that hangs does not hold the queue.
+	// writeTimeout limits a transaction, so that a server that hangs does not hold the queue. Half of a request's
+	// timeout replaces it if that is longer.
 	writeTimeout = 5 * time.Second
 	// splitFor is how long the lanes have their own queues after a group was blocked.
 	splitFor = 5 * time.Second
@@ -36,7 +37,8 @@ var errAlone = errors.New("to be done alone")
 // writes has the queues through which people create and change notes. Writes that arrive while a transaction of
 // their queue runs share the next one. All typed edits of a note in one transaction make one version.
 type writes struct {
-	db *postgres.DB
+	timeout time.Duration // of a transaction
+	db      *postgres.DB
 	// A keystroke in a small note shares no transaction with one in a large note, or with a whole text.
 	keystrokes, largeNotes, wholeTexts queues
 	blocked                            atomic.Pointer[time.Time]
@@ -77,8 +79,8 @@ type entry = groupcommit.Entry[*write]
 
 func (w *write) types() bool { return w.decide == nil }
 
-func newWrites(db *postgres.DB) *writes {
-	w := &writes{db: db}
+func newWrites(db *postgres.DB, requestTimeout time.Duration) *writes {
+	w := &writes{timeout: max(writeTimeout, requestTimeout/2), db: db}
 	for _, kind := range []*queues{&w.keystrokes, &w.largeNotes, &w.wholeTexts} {
 		kind.shared = w.newQueue()
 		for lane := range kind.byLane {
@@ -143,7 +145,7 @@ func (w *writes) alone(ctx context.Context, one *write) error {
 // alone, unless it may have been committed. It returns an error if the next groups would fail, too:
 // the database is unavailable, or somebody keeps a lock that many notes need.
 func (w *writes) run(group []*entry) error {
-	ctx, cancel := context.WithTimeout(carrier(group), writeTimeout)
+	ctx, cancel := context.WithTimeout(carrier(group), w.timeout)
 	defer cancel()
 	err := w.watch(w.transact(ctx, group, false))
 	for _, one := range group {

@@ -34,7 +34,9 @@ type Queue struct {
 }
 
 // NewQueue returns an empty queue.
-func NewQueue(db *postgres.DB) *Queue { return &Queue{db: db, writes: newWrites(db)} }
+func NewQueue(db *postgres.DB, requestTimeout time.Duration) *Queue {
+	return &Queue{db: db, writes: newWrites(db, requestTimeout)}
+}
 
 // Edit is a person's edit of a note's text, made to an earlier version.
 type Edit struct {

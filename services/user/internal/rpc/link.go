@@ -216,6 +216,9 @@ func (s *directoryService) ListPublishers(ctx context.Context, req *connect.Requ
 	if len(notes) > most || slices.ContainsFunc(notes, func(id string) bool { return !canonical(id) }) {
 		return nil, errs.Invalid("invalid-id", "Give the ids of at most %d notes.", most)
 	}
+	if itself := req.Msg.GetItself(); itself != "" && !slices.Contains(notes, itself) {
+		return nil, errs.Invalid("invalid-id", "The note itself must be one of the notes.")
+	}
 	links, err := s.links.Below(ctx, in, notes, req.Msg.GetItself())
 	answer := &userv1.Publishers{Itself: req.Msg.GetItself()}
 	for _, l := range links {
