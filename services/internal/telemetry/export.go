@@ -37,7 +37,7 @@ func newQuietExporter(e sdktrace.SpanExporter, log *slog.Logger) *quietExporter 
 // ExportSpans never returns an error: the spans are lost anyway, and the processor would only
 // report it again.
 func (q *quietExporter) ExportSpans(ctx context.Context, spans []sdktrace.ReadOnlySpan) error {
-	if err := q.SpanExporter.ExportSpans(ctx, spans); err != nil {
+	if err := q.SpanExporter.ExportSpans(ctx, validSpans(spans)); err != nil {
 		q.complain(ctx, err, len(spans))
 	}
 	return nil

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/propagation"
 	tracepb "go.opentelemetry.io/proto/otlp/collector/trace/v1"
 	"google.golang.org/protobuf/proto"
@@ -119,6 +121,20 @@ func (c collector) settings(extra ...string) map[string]string {
 		set[extra[i]] = extra[i+1]
 	}
 	return set
+}
+
+func TestBytesThatAreNoUTF8CostNoBatchOfSpans(t *testing.T) {
+	t.Parallel()
+	c := startCollector(t, http.StatusOK)
+	tel := start(t, io.Discard, c.settings())
+	_, span := tel.Tracer().Start(t.Context(), "work")
+	span.SetAttributes(attribute.String("url.path", "/\xff"))
+	span.RecordError(errors.New("no page \xff"))
+	span.SetStatus(codes.Error, "\xff")
+	span.End()
+	if err := tel.Shutdown(t.Context()); err != nil || len(c.got) != 1 {
+		t.Errorf("%d batches arrived: %v", len(c.got), err)
+	}
 }
 
 func TestSpansReachTheCollectorWithTheirService(t *testing.T) {
