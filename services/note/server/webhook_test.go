@@ -172,6 +172,7 @@ func TestChangesAreOneDeliveryWhenTypingPauses(t *testing.T) {
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	r := ann.subscribes(map[string]any{"events": []string{"note.changed"}})
+	w.clock.Stop()
 	for _, text := range []string{"a", "ab", "abc"} { // for 30 s, longer than the pause
 		n = ann.changes(n, map[string]any{"body": text})
 		servicetest.Eventually(t, "the change waits", func() bool {
