@@ -170,6 +170,7 @@ test: need-go need-npm ### The features of the services, the operator and the we
 STAGES := test-generated lint test-faults test-race test-e2e test-full
 # The parts of `make test-all`. Each runs alone in a fresh clone, and is a job in .github/workflows/nightly.yml.
 PARTS := limits stress browsers systems inputs faults alerts upgrades drills cluster
+ALL_PARTS = $(sort $(patsubst PART_%,%,$(filter PART_%,$(.VARIABLES))))
 PART_limits := test-full test-race test-limits
 PART_stress := test-stress 'test-race RACE="./services/note/... ./services/user/..."'
 PART_browsers := 'test-e2e STORIES= TIME_LIMITS=1'
@@ -193,7 +194,7 @@ test-all: ### `make check`, and all that is slow and rarely fails: hours, or one
 		$(addprefix test-all-,$(or $(PARTS),$(error PARTS is empty)))
 
 test-all-%: need-go need-npm
-	@$(stages) $(or $(PART_$*),$(error there is no part $*))
+	@$(stages) $(or $(PART_$*),$(error there is no part $*; choose from: $(ALL_PARTS)))
 
 .PHONY: test-portable
 test-portable: $(POSTGRES) ## The code for other systems than Linux: its tests, and all that is compiled for macOS

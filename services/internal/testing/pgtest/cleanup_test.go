@@ -17,8 +17,12 @@ const envPanic = "PGTEST_TEST_PANIC"
 
 func TestNothingIsLeftAfterAPanic(t *testing.T) {
 	t.Parallel()
-	if os.Getenv(envPanic) != "" {
-		w := pgtest.New(t, migrations())
+	if kind := os.Getenv(envPanic); kind != "" {
+		open := pgtest.New
+		if kind == "private" {
+			open = pgtest.NewPrivate
+		}
+		w := open(t, migrations())
 		var dir string
 		if err := w.Superuser.QueryRow(t.Context(), "show data_directory").Scan(&dir); err != nil {
 			t.Fatal(err)
@@ -26,10 +30,17 @@ func TestNothingIsLeftAfterAPanic(t *testing.T) {
 		if _, err := os.Stdout.WriteString("data in " + dir + "\n"); err != nil {
 			t.Fatal(err)
 		}
-		panic("a test's own")
+		go panic("a test's own") // which runs no clean-up
+		select {}
 	}
+	requireNothingLeft(t, "shared")
+	requireNothingLeft(t, "private")
+}
+
+func requireNothingLeft(t *testing.T, kind string) {
+	t.Helper()
 	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=TestNothingIsLeftAfterAPanic")
-	cmd.Env = append(os.Environ(), envPanic+"=yes", pgtest.EnvURL+"=")
+	cmd.Env = append(os.Environ(), envPanic+"="+kind, pgtest.EnvURL+"=")
 	out, err := cmd.CombinedOutput()
 	var ended *exec.ExitError
 	if !errors.As(err, &ended) {

@@ -21,7 +21,7 @@ const EnvURL = "NOTEWORKS_TEST_POSTGRES"
 // EnvBinDir is the variable with the folder of another PostgreSQL, as tools/postgres/fetch fills it.
 const EnvBinDir = "NOTEWORKS_TEST_POSTGRES_DIR"
 
-// shared is the package's only global variable, because there is one server for each process.
+// shared is global, because there is one server for each process.
 //
 //nolint:gochecknoglobals // see above
 var shared struct {
@@ -45,11 +45,11 @@ func findOrStart(template string) (*cluster, error) {
 	if url := os.Getenv(EnvURL); url != "" {
 		return &cluster{adminURL: url}, nil
 	}
-	server, dir, err := startTemporary(context.Background(), template) // it ends with the process, not with a test
+	server, _, err := startTemporary(context.Background(), template) // it ends with the process, not with a test
 	if err != nil {
 		return nil, err
 	}
-	alive, err := removeAfterExit(dir, server.DataDir(), server.SocketDir())
+	alive, err := removeAfterExit(server.DataDir(), server.SocketDir())
 	return &cluster{adminURL: server.AdminURL(), alive: alive}, err
 }
 
@@ -92,9 +92,31 @@ func serverConfig(dir string) embeddedpg.Config {
 	return embeddedpg.Config{DataDir: dir + "/data", BinDir: os.Getenv(EnvBinDir), Settings: embeddedpg.ForTests()}
 }
 
+// root has the directories of all servers of this process, and is deleted after its end, even after a kill.
+//
+//nolint:gochecknoglobals // one for each process
+var root struct {
+	once  sync.Once
+	dir   string
+	alive io.Closer
+	err   error
+}
+
 // openTempDir creates a directory that PostgreSQL's account can enter.
 func openTempDir() (string, error) {
-	dir, err := os.MkdirTemp(fastDir(), "noteworks-test-")
+	root.once.Do(func() {
+		if root.dir, root.err = openDirIn(fastDir()); root.err == nil {
+			root.alive, root.err = removeAfterExit(root.dir)
+		}
+	})
+	if root.err != nil {
+		return "", root.err
+	}
+	return openDirIn(root.dir)
+}
+
+func openDirIn(parent string) (string, error) {
+	dir, err := os.MkdirTemp(parent, "noteworks-test-")
 	if err != nil {
 		return "", fmt.Errorf("directory for the test server: %w", err)
 	}
