@@ -3,6 +3,7 @@ package systemtest
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"strings"
@@ -39,19 +40,26 @@ func TestImportedCommentsAreNotPublished(t *testing.T) {
 	a.keepsPrivate("an imported comment", id)
 }
 
-func TestTwoEditsThatPublishASectionOnlyTogetherAreAConflict(t *testing.T) {
+func TestTwoEditsThatPublishTextOnlyTogetherAreAConflict(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)
-	text := "---\nA: x\nand\nB: y\n" + marker + "\n---\n" + publicText
-	id := a.writes("", "Page", text)
-	a.makes(noteAt(id, "/changes"), args{"version": 1, "key": "a", "change": textedit.Replace(len(text), 4, 9, "")})
-	second := args{"version": 1, "key": "b", "change": textedit.Replace(len(text), 13, 18, "")}
-	seen := http.Header{"Seen-Version": {"1"}}
-	_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes"), seen, second, nil)
-	requireSaid(a.world, fmt.Sprint(err), "edit-late")
-	delete(second, "version")
-	a.makes(noteAt(id, "/changes/merge"), args{"version": 1, "base": text, "edits": []args{second}})
-	a.keepsPrivate("two deletions", id)
+	section, view := "---\nA: x\nand\nB: y\n"+marker+"\n---\n", "```base\nfilters: x\n```\n"
+	for name, c := range map[string]struct{ base, saved, late string }{
+		"both names are deleted": {
+			section, strings.Replace(section, "A: x\n", "", 1), strings.Replace(section, "B: y\n", "", 1),
+		},
+		"a deleted view is changed":  {view, "", strings.Replace(view, "x", marker, 1)},
+		"a view comes behind a word": {"", "Hi ", strings.Replace(view, "x", marker, 1)},
+	} {
+		base := c.base + publicText
+		id := a.writes("", "Page", base)
+		a.replaces(id, c.saved+publicText)
+		edits := []args{{"key": "late", "change": textedit.Between(base, c.late+publicText)}}
+		a.makes(noteAt(id, "/changes/merge"), args{"version": 1, "base": base, "edits": edits})
+		if got := a.visit(a.publishes(id), id); strings.Contains(got, marker) || !strings.Contains(got, publicText) {
+			t.Errorf("%s: a visitor gets\n%.3000s", name, got)
+		}
+	}
 }
 
 func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
@@ -100,7 +108,8 @@ func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
 				if !strings.Contains(fmt.Sprint(err), "409 shows-withheld") {
 					t.Errorf("%s is answered with %v", name, err)
 				}
-				path += "?showWithheld=true"
+				r.header = maps.Collect(maps.All(r.header))
+				r.header.Set("Show-Withheld", "true")
 			}
 			_, err := by.Do(a.ctx(), r.method, path, r.header, r.body, nil)
 			if body := a.note(a.ann, id).Body; err != nil || !strings.HasPrefix(body, "Hi\n---") {

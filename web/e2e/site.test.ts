@@ -219,7 +219,7 @@ it('asks before typing or a restored version publishes a section, also right aft
   const ann = await signedUp('Ann')
   const { page } = ann
   const token = await tokenOf(ann.account)
-  ann.mayComplain(/status of 409 .*\/restore$/)
+  ann.mayComplain(/status of 409 .*\/(?:restore|changes)/)
   const section = '----\nPay: zebrafish\n---\nText'
   const note = await api<Note>(token, 'POST', 'notes', { title: 'Terms', body: `Old\n\n${section}` })
   const edit = { version: 1, key: 'first', change: [[5], section.length] }
@@ -227,14 +227,18 @@ it('asks before typing or a restored version publishes a section, also right aft
   const bodyNow = async () => (await api<Note>(token, 'GET', `notes/${note.id}`)).body
   await page.goto(`./n/${note.id}`)
   await page.getByText('Text', { exact: true }).click()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await page.waitForLoadState('networkidle')
   await api(token, 'POST', `notes/${note.id}/links`, { role: 'viewer' })
 
-  await page.keyboard.press('ControlOrMeta+Home')
+  // The page does not know of the link, so the server refuses the edit. Undo ends that.
   await page.keyboard.type('X')
-  await page
-    .getByRole('dialog', { name: 'Show this text to visitors?' })
-    .getByRole('button', { name: 'Cancel' })
-    .click()
+  const refusal = page.getByText('This is not saved, because visitors')
+  await refusal.waitFor()
+  await ann.expectAccessibleInLightAndDark('withheld-refused')
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.getByText('Saved', { exact: true }).waitFor()
+  expect(await bodyNow()).toBe(section)
 
   await page.getByRole('button', { name: 'Outline, history and access' }).click()
   await page.getByRole('tab', { name: 'History' }).click()

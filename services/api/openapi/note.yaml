@@ -218,7 +218,6 @@ paths:
       parameters:
         - { name: withheld, in: query, description: Also say what a link leaves out of the text., schema: { type: boolean } }
         - { name: below, in: query, description: Also say whether a link would show a new note below this one., schema: { type: boolean } }
-        - { name: shown, in: query, description: "Also say whether any link shows this note, also one of its own.", schema: { type: boolean } }
       responses:
         "200":
           description: The answer. The note's own links are at `links`.
@@ -227,7 +226,7 @@ paths:
               schema:
                 type: object
                 required: [above]
-                properties: { above: { type: boolean }, below: { type: boolean }, shown: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
+                properties: { above: { type: boolean }, below: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/duplicate:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -1044,9 +1043,9 @@ components:
       description: The ETag of the version the change was made to. A change of text needs one; `*` does not do.
       schema: { type: string }
     ShowWithheld:
-      name: showWithheld
-      in: query
-      description: Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+      name: Show-Withheld
+      in: header
+      description: Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
       schema: { type: boolean }
     IdempotencyKey:
       name: Idempotency-Key

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"
@@ -130,14 +131,16 @@ func TestTwoClicksOnABoxAtTheSameMomentCountOnce(t *testing.T) {
 
 func TestAPropertyThatIsDeletedWhileItIsRenamedKeepsItsNewName(t *testing.T) {
 	t.Parallel()
-	ann := newWorkspace(t).person("Ann")
+	w := newWorkspace(t)
+	ann := w.person("Ann")
 	n := ann.writes("Deal", "---\nStatus: Open\nClient: A\n---\n")
 	rename := map[string]any{"name": "Status", "newName": "Phase"}
 	ann.do("PATCH", notes+"/"+n.Id+"/properties", rename).Want(http.StatusOK)
 
 	deletion := map[string]any{"key": "k", "change": edit.Replace(len(n.Body), 4, 17, "")}
 	typed := map[string]any{"version": 1, "key": "k", "change": deletion["change"]}
-	ann.do("POST", notes+"/"+n.Id+"/changes", typed, seenVersion(1)).Problem(http.StatusConflict, "edit-late")
+	asTheApp := []header{seenVersion(1), w.typedAgo(time.Minute)}
+	ann.do("POST", notes+"/"+n.Id+"/changes", typed, asTheApp...).Problem(http.StatusConflict, "edit-late")
 	late := map[string]any{"version": 1, "base": n.Body, "edits": []any{deletion}}
 	ann.do("POST", notes+"/"+n.Id+"/changes/merge", late).Want(http.StatusOK)
 	if got := ann.reads(n.Id).Body; got != "---\nPhase: Open\nClient: A\n---\n" {

@@ -47,6 +47,7 @@ export type TaskDays = Pick<NonNullable<ListTasksData['query']>, 'dueFrom' | 'du
 
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
+const agreement = (showWithheld = false) => ({ 'Show-Withheld': String(showWithheld) })
 
 /** What an edit was made from, and when. */
 export interface Origin {
@@ -56,6 +57,8 @@ export interface Origin {
   seen: number
   /** The first keystroke, by this device's clock. */
   typedAt: number
+  /** The person has agreed that visitors may see text that was withheld. */
+  showWithheld?: boolean
 }
 
 /** The title and tags that a change starts from, and a version that had them. */
@@ -89,16 +92,25 @@ export function notesApi(send: Send) {
         return send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version) })
       }),
     /** Changes the text. Answers with every version after the edit's, the one with the edit last. */
-    type: (id: string, edit: NewEdit, { checksum, seen, typedAt }: Origin) =>
+    type: (id: string, edit: NewEdit, { checksum, seen, typedAt, showWithheld }: Origin) =>
       send<Changes>(`${at(id)}/changes`, {
         method: 'POST',
         body: edit,
-        headers: { 'Text-Checksum': checksum, 'Seen-Version': String(seen), ...typedAtHeader(typedAt) },
+        headers: {
+          'Text-Checksum': checksum,
+          'Seen-Version': String(seen),
+          ...typedAtHeader(typedAt),
+          ...agreement(showWithheld),
+        },
         outlivesPage: true,
       }),
     /** Saves edits that were made without seeing those of others. */
-    merge: (id: string, late: LateChange, typedAt: number) =>
-      send<MergedNote>(`${at(id)}/changes/merge`, { method: 'POST', body: late, headers: typedAtHeader(typedAt) }),
+    merge: (id: string, late: LateChange, typedAt: number, showWithheld?: boolean) =>
+      send<MergedNote>(`${at(id)}/changes/merge`, {
+        method: 'POST',
+        body: late,
+        headers: { ...typedAtHeader(typedAt), ...agreement(showWithheld) },
+      }),
     changes: (id: string, since: number, checksum: string) =>
       send<Changes>(`${at(id)}/changes`, { query: { since }, headers: { 'Text-Checksum': checksum } }),
     /** Rejects with `text-differs` unless this version had a text with this checksum. */
@@ -117,9 +129,6 @@ export function notesApi(send: Send) {
     /** Whether the public link of a note above shows this one. */
     withheld: (id: string, signal?: AbortSignal) =>
       send<{ withheld?: Withheld }>(`${at(id)}/public?withheld=true`, { signal }),
-    /** A server that does not say so counts as yes. */
-    isPublic: (id: string, signal?: AbortSignal) =>
-      send<{ shown?: boolean }>(`${at(id)}/public?shown=true`, { signal }).then(({ shown }) => shown ?? true),
     publicAbove: (id: string, signal?: AbortSignal) => send<{ above: boolean }>(`${at(id)}/public`, { signal }).then(({ above }) => above),
     duplicate: (id: string, how: Duplicate) => send<Note>(`${at(id)}/duplicate`, { method: 'POST', body: how }),
     pin: (id: string, on: boolean) => send<void>(`${at(id)}/pin`, { method: on ? 'PUT' : 'DELETE' }),
@@ -157,7 +166,7 @@ export function notesApi(send: Send) {
     resolveThread: (id: string, thread: string, resolved: boolean) =>
       send<Thread>(`${at(id)}/threads/${thread}`, { method: 'PATCH', body: { resolved } }),
     acceptSuggestion: (id: string, thread: string, showWithheld?: true) =>
-      send<Thread>(`${at(id)}/threads/${thread}/accept`, { method: 'POST', query: { showWithheld } }),
+      send<Thread>(`${at(id)}/threads/${thread}/accept`, { method: 'POST', headers: agreement(showWithheld) }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
     reply: (id: string, thread: string, comment: { id: string; body: string }) =>
       send<Thread>(`${at(id)}/threads/${thread}/comments`, { method: 'POST', body: comment }),
@@ -187,8 +196,7 @@ export function notesApi(send: Send) {
     restoreRevision: (id: string, version: number, current: number, showWithheld?: true) =>
       send<Note>(`${at(id)}/revisions/${version}/restore`, {
         method: 'POST',
-        headers: ifMatch(current),
-        query: { showWithheld },
+        headers: { ...ifMatch(current), ...agreement(showWithheld) },
       }),
   }
 }

@@ -1,4 +1,4 @@
-// Package collision finds what two edits of the same moment make of each other. Merging by characters keeps both, and
+// Package collision mends what two edits of the same moment make of each other. Merging by characters keeps both, and
 // that can break the Markdown that each of them meant. Clients expect their edit as they have mapped it, so a mend
 // is a further edit in the same version. It adds and removes only marks.
 package collision
@@ -11,10 +11,10 @@ import (
 
 // Edit is one that has been merged.
 type Edit struct {
-	// Change leads from Before to After.
-	Change        edit.Change
-	Before, After string
-	// Earlier are the last changes that led to Before.
+	// Change leads to the text After.
+	Change edit.Change
+	After  string
+	// Earlier are the last changes before it.
 	Earlier []Earlier
 }
 
@@ -38,7 +38,7 @@ func Mend(e Edit) edit.Change {
 	return edit.Replacing(e.Change.NewLen(), all...)
 }
 
-// theirs returns the parts of the changes that the author had not seen, sorted by At, which is in Before.
+// theirs returns the parts of the changes that the author had not seen, sorted by At, which is before e.Change.
 func (e Edit) theirs() (all []edit.Part) {
 	if len(e.Earlier) > most {
 		return nil

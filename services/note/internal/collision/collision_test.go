@@ -41,9 +41,8 @@ func collided(t *testing.T, text string, first, second []part) collision.Edit {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := collision.Edit{Change: mine, Before: applied(t, theirs, text), Earlier: []collision.Earlier{{Change: theirs}}}
-	e.After = applied(t, mine, e.Before)
-	return e
+	after := applied(t, mine, applied(t, theirs, text))
+	return collision.Edit{Change: mine, After: after, Earlier: []collision.Earlier{{Change: theirs}}}
 }
 
 func merged(t *testing.T, text string, first, second []part) string {
@@ -92,30 +91,6 @@ func TestAFormatAndASplitOfTheSameWordsBothHoldInEitherOrder(t *testing.T) {
 		for _, got := range []string{merged(t, c.text, c.format, c.split), merged(t, c.text, c.split, c.format)} {
 			if got != c.want {
 				t.Errorf("%s: got %q", name, got)
-			}
-		}
-	}
-}
-
-func TestAPropertyIsTornIfOneDeletesWhereTheOtherChanges(t *testing.T) {
-	t.Parallel()
-	const text = "---\nStatus: Open\nClient: A\n---\nSome text"
-	line, block := []part{{4, 17, ""}}, []part{{0, 31, ""}}
-	for name, c := range map[string]struct {
-		one, other []part
-		isTorn     bool
-	}{
-		"its name":            {line, []part{{4, 10, "Phase"}}, true},
-		"its value":           {line, []part{{12, 16, "Done"}}, true},
-		"a replaced line":     {[]part{{4, 17, "Owner: Ben\n"}}, []part{{16, 16, "!"}}, true},
-		"all properties":      {block, []part{{26, 26, "cme"}}, true},
-		"another property":    {line, []part{{25, 26, "B"}}, false},
-		"typing in one value": {[]part{{15, 16, ""}}, []part{{16, 16, "!"}}, false},
-		"the text":            {[]part{{31, 36, ""}}, []part{{33, 33, "x"}}, false},
-	} {
-		for _, e := range []collision.Edit{collided(t, text, c.one, c.other), collided(t, text, c.other, c.one)} {
-			if collision.TearsProperty(e) != c.isTorn {
-				t.Errorf("%s: %q", name, e.After)
 			}
 		}
 	}

@@ -114,13 +114,6 @@ func (a *API) GetPublic(ctx context.Context, r noterest.GetPublicRequestObject) 
 		}
 		response.Below = &below
 	}
-	if isTrue(r.Params.Shown) {
-		shown, err := a.Trees.IsPublic(ctx, actor, id)
-		if err != nil {
-			return nil, err
-		}
-		response.Shown = &shown
-	}
 	if isTrue(r.Params.Withheld) {
 		withheld, err := a.Pages.Withheld(ctx, actor, id)
 		if err != nil {

@@ -27,11 +27,11 @@ func (a *API) keepWithheld(next noterest.StrictHandlerFunc, operation string) no
 	}
 }
 
-// hasAgreed is also true for typing with a sign-in. That is the editor, which asks before it makes such an edit, and
-// could not take it back after a refusal.
+// hasAgreed is true by default for typing with a sign-in, because a page of 0.7.0 could not ask after a refusal.
 func hasAgreed(c *gin.Context, operation string) bool {
+	if agrees, err := strconv.ParseBool(c.GetHeader("Show-Withheld")); err == nil {
+		return agrees
+	}
 	who, _ := auth.From(c.Request.Context())
-	isEditor := who.Scope == "" && (operation == "ChangeText" || operation == "MergeText")
-	isAsked, _ := strconv.ParseBool(c.Query("showWithheld")) // the generated code has refused other values
-	return isEditor || isAsked
+	return who.Scope == "" && (operation == "ChangeText" || operation == "MergeText")
 }

@@ -45,8 +45,8 @@ func (t Trees) PublishesBelow(ctx context.Context, actor note.Actor, id note.ID)
 	return t.anyPublished(ctx, actor.Workspace, access.IDs(path), "")
 }
 
-// IsPublic reports whether any link shows a note that the actor sees.
-func (t Trees) IsPublic(ctx context.Context, actor note.Actor, id note.ID) (bool, error) {
+// isPublic reports whether any link shows a note that the actor sees.
+func (t Trees) isPublic(ctx context.Context, actor note.Actor, id note.ID) (bool, error) {
 	path, err := t.openPath(ctx, actor, id, note.ToRead)
 	if err != nil {
 		return false, err
@@ -61,7 +61,7 @@ func (t Trees) UnlessPublic(ctx context.Context, actor note.Actor, id note.ID, e
 	if !errors.Is(refusal, withheld.ErrWouldShow) {
 		return refusal
 	}
-	if isPublic, err := t.IsPublic(ctx, actor, id); err != nil || isPublic {
+	if isPublic, err := t.isPublic(ctx, actor, id); err != nil || isPublic {
 		return cmp.Or(err, refusal)
 	}
 	actor.MayShowWithheld = true

@@ -33,14 +33,10 @@ func (m *merger) refuseLate(t typed) error {
 	limit := m.Now.Add(-lateAfter)
 	for _, v := range slices.Concat(unseen, history.Versions{m.made()}) {
 		if changesText(v) && (v.TypedAt.Before(limit) || t.TypedAt.Before(limit)) {
-			return errLate()
+			return errs.Conflict("edit-late", "The edit has missed another change. Send it as a late change.")
 		}
 	}
 	return nil
-}
-
-func errLate() error {
-	return errs.Conflict("edit-late", "The edit has missed another change. Send it as a late change.")
 }
 
 func changesText(v edit.Version) bool {

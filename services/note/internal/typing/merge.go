@@ -81,10 +81,6 @@ func (m *merger) Add(t typed) error {
 	if err != nil {
 		return err
 	}
-	met := collision.Edit{Change: change, Before: m.Note.Body, After: body, Earlier: m.earlier(t)}
-	if t.Seen != 0 && len(met.Earlier) > 0 && (collision.TearsProperty(met) || collision.ShowsSection(met)) {
-		return errLate()
-	}
 	if !t.MayShowWithheld && withheld.Shown(m.Note.Body, body) {
 		return withheld.ErrWouldShow
 	}
@@ -97,6 +93,7 @@ func (m *merger) Add(t typed) error {
 	if len(m.edits) == 0 || t.TypedAt.Before(m.typedAt) {
 		m.typedAt = t.TypedAt
 	}
+	met := collision.Edit{Change: change, After: body, Earlier: m.earlier(t)}
 	m.Note.Body = body
 	m.deleted += change.Deleted()
 	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change})

@@ -3,6 +3,7 @@
 package withheld
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -15,21 +16,49 @@ import (
 var ErrWouldShow = errs.Conflict("shows-withheld",
 	"Visitors of this public note would see text that they do not get now: properties, or the settings of a view. "+
 		"Keep the lines around that text. To publish it, edit the note in the app. "+
-		"A request to the API can add ?showWithheld=true.")
+		"A request to the API can have the header Show-Withheld: true.")
 
 // Shown reports whether a line has left the withheld part of a text, and has appeared in the public one. It needs no
 // positions, because an edit may replace the whole text.
 func Shown(before, after string) bool {
-	publicBefore, hiddenBefore := split(before)
+	if markdown.MayHaveView(before) && isInProse(before, after) { // most keystrokes need no parser
+		return false
+	}
+	return ShownByMerge(before, before, after)
+}
+
+// ShownByMerge is Shown for what is withheld in an author's own text, which is merged into the saved one.
+func ShownByMerge(own, saved, merged string) bool {
+	publicBefore, hiddenBefore := split(own)
 	if hiddenBefore == "" {
 		return false
 	}
-	publicAfter, hiddenAfter := split(after)
+	if saved != own {
+		publicBefore, _ = split(saved)
+	}
+	publicAfter, hiddenAfter := split(merged)
 	if hiddenAfter == hiddenBefore || publicAfter == publicBefore {
 		return false
 	}
 	lost, gained := surplus(hiddenBefore, hiddenAfter), surplus(publicAfter, publicBefore)
-	return hasSameLine(lost, gained) || hasSameName(lost, gained) || hasPairInside(lost, gained)
+	return hasSameLine(lost, gained) || hasSamePair(lostPairs(lost, hiddenAfter), gained)
+}
+
+// isInProse reports whether two texts differ only behind the first letter of one line, which is below the withheld
+// section, and has no sign that could begin or end a block.
+func isInProse(before, after string) bool {
+	same := 0
+	for same < min(len(before), len(after)) && before[same] == after[same] {
+		same++
+	}
+	start := strings.LastIndexAny(before[:same], "\r\n") + 1
+	was, wasBelow, _ := strings.Cut(before[start:], "\n")
+	is, isBelow, _ := strings.Cut(after[start:], "\n")
+	if wasBelow != isBelow || strings.ContainsAny(was+is, "`~<>$\r") {
+		return false
+	}
+	_, end := frontmatter.Withhold(before)
+	return start >= end && strings.ContainsFunc(before[start:same], unicode.IsLetter)
 }
 
 func hasSameLine(lost, gained map[string]bool) bool {
@@ -41,42 +70,45 @@ func hasSameLine(lost, gained map[string]bool) bool {
 	return false
 }
 
-// hasSameName finds a property that has become text together with its fence, whatever its value is now.
-func hasSameName(lost, gained map[string]bool) bool {
-	names := map[string]bool{}
-	for line := range lost {
-		name, _ := pairOf(line)
-		names[name] = name != ""
+// pair is the letters and digits before and behind a line's first colon.
+type pair struct{ name, value string }
+
+func pairOf(line string) pair {
+	colon := strings.IndexAny(line, ":：")
+	if colon < 0 {
+		return pair{}
 	}
-	hasFence, hasName := false, false
-	for line := range gained {
-		name, _ := pairOf(line)
-		hasFence, hasName = hasFence || strings.HasSuffix(line, "--"), hasName || names[name]
-	}
-	return hasFence && hasName
+	return pair{lettersOf(line[:colon]), lettersOf(line[colon:])}
 }
 
-// hasPairInside finds a name with its value among other words or marks.
-func hasPairInside(lost, gained map[string]bool) bool {
-	const most = 200 // searches of the text; hasSameLine has compared all lines
-	var letters strings.Builder
+// lostPairs returns those whose name is not withheld any more. So it leaves out a property with another value.
+func lostPairs(lost map[string]bool, stillHidden string) (all []pair) {
+	const most = 200 // each is a search of the text; hasSameLine has compared all lines
+	isKept := map[string]bool{"": true}
+	for line := range strings.FieldsFuncSeq(stillHidden, isBreak) {
+		isKept[pairOf(line).name] = true
+	}
+	for line := range lost {
+		if p := pairOf(line); !isKept[p.name] && len(all) < most {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// hasSamePair finds a name with its value among other words or marks, or with any value beside a fence.
+func hasSamePair(lost []pair, gained map[string]bool) bool {
+	var letters, names strings.Builder
+	hasFence := false
 	for line := range gained {
 		letters.WriteString(lettersOf(line) + "\n")
+		names.WriteString(pairOf(line).name + "\n")
+		hasFence = hasFence || strings.Contains(line, "--")
 	}
-	searches := 0
-	for line := range lost {
-		name, value := pairOf(line)
-		if name == "" || value == "" {
-			continue
-		}
-		if strings.Contains(letters.String(), name+value) {
-			return true
-		}
-		if searches++; searches == most {
-			break
-		}
-	}
-	return false
+	return slices.ContainsFunc(lost, func(p pair) bool {
+		return p.value != "" && strings.Contains(letters.String(), p.name+p.value) ||
+			hasFence && strings.Contains(names.String(), p.name+"\n")
+	})
 }
 
 // split returns what visitors get of a text, and what they do not.
@@ -108,15 +140,6 @@ func surplus(a, b string) map[string]bool {
 }
 
 func isBreak(r rune) bool { return r == '\n' || r == '\r' }
-
-// pairOf returns the letters and digits before and behind a line's first colon.
-func pairOf(line string) (name, value string) {
-	colon := strings.IndexAny(line, ":：")
-	if colon < 0 {
-		return "", ""
-	}
-	return lettersOf(line[:colon]), lettersOf(line[colon:])
-}
 
 func lettersOf(text string) string {
 	return strings.Map(func(r rune) rune {

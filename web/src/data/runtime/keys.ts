@@ -32,7 +32,6 @@ export const keys = {
   readers: (id: string) => ['readers', id] as const,
   groupShares: (id: string) => ['groupShares', id] as const,
   withheld: (id: string) => ['withheld', id] as const,
-  isPublic: (id: string) => ['isPublic', id] as const,
   publicAbove: (id: string) => ['publicAbove', id] as const,
   /** All that say who sees a note. */
   access: (id: string): QueryKey[] => [keys.shares(id), keys.groupShares(id), keys.readers(id), keys.publicAbove(id)],

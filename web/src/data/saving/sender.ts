@@ -9,6 +9,7 @@ import type { Copy } from './copy'
 import { plain } from './draft'
 import { isAboutContent, lacksRoom, type Refusal } from './refusal'
 import type { Task } from './requests'
+import { typedAtOf } from './withheld'
 
 /** The part of the notes API that a session uses. */
 export interface Backend {
@@ -20,7 +21,7 @@ export interface Backend {
   /** Changes the text. Rejects with `edit-late` if the edit must be merged by sentences. */
   type(id: string, edit: NewEdit, origin: Origin): Promise<Changes>
   /** Merges late edits by sentences. */
-  merge(id: string, late: LateChange, typedAt: number): Promise<MergedNote>
+  merge(id: string, late: LateChange, typedAt: number, showWithheld?: boolean): Promise<MergedNote>
   /** The versions after this one. */
   changes(id: string, since: number, checksum: string): Promise<Changes>
   /** The present version. Like `type` and `changes`, it rejects if the given one had another text. */
@@ -47,6 +48,8 @@ export class Sender {
   /** What a new note is first sent with. A repetition must have the same content. */
   first: Draft['first']
   createKey: string
+  /** The person has agreed that the unsent edits show withheld text to visitors. */
+  showWithheld = false
   private refusal: Refusal | undefined
   /** The note was loaded again and no edit has been accepted since. */
   private reloaded = false
@@ -126,6 +129,7 @@ export class Sender {
   /** The person has dropped all unsent changes. */
   discard(): void {
     this.refusal = this.first = undefined
+    this.showWithheld = false
     this.createKey = randomHex(16)
   }
 
@@ -194,10 +198,13 @@ export class Sender {
     const { text, sync } = copy
     const edit = text.request()!
     this.hasMore = text.continuesAfter(edit.key)
+    const typedAt = typedAtOf(edit, text.saved, text.origin.typedAt)
     try {
-      const { versions } = await this.backend.type(this.id!, edit, text.origin)
+      const origin = { ...text.origin, typedAt, showWithheld: this.showWithheld }
+      const { versions } = await this.backend.type(this.id!, edit, origin)
       copy.markVerified(sync)
       copy.confirm(versions)
+      this.showWithheld &&= !copy.text.isSaved
     } catch (err) {
       if (!(err instanceof ApiError) || err.code !== 'edit-late') throw err
       if (copy.text === text && !text.isSaved && !copy.isDiverged) await this.merge()
@@ -226,7 +233,7 @@ export class Sender {
     const { copy } = this
     const { text } = copy
     const late = text.lateChange()
-    const merged = await this.backend.merge(this.id!, late, text.origin.typedAt)
+    const merged = await this.backend.merge(this.id!, late, text.origin.typedAt, this.showWithheld)
     const { note } = merged
     this.reloaded = true
     copy.fields.learn(note)
@@ -235,6 +242,7 @@ export class Sender {
     const { key } = late.edits.at(-1)!
     if (text.continuesAfter(key)) text.join(key)
     else if (copy.text === text) copy.restart(note, merged.other?.id)
+    this.showWithheld &&= !copy.text.isSaved
     this.hooks.confirmed(note)
     if (merged.conflicts.length) this.hooks.conflicted(merged)
   }

@@ -326,6 +326,12 @@ export class EditSession {
     this.notify()
   }
 
+  /** The person agrees that the unsent changes show withheld text to visitors. */
+  showWithheld(): void {
+    this.sender.showWithheld = true
+    this.retryNow()
+  }
+
   /** Sends the unsent changes as a late change, although the server cannot verify their base. */
   merge(): void {
     if (!this.canMerge) return

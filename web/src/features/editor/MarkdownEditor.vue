@@ -247,7 +247,13 @@ defineExpose({
   <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <DueDialog v-if="due.day" v-model:open="due.open" :day="due.day" @chosen="chooseDue" @closed="returnFocus" />
-  <WithheldDialog ref="withheld" :note="note" :view="() => view" @closed="returnFocus" />
+  <WithheldDialog
+    ref="withheld"
+    :note="note"
+    :view="() => view"
+    @agreed="session.showWithheld()"
+    @closed="returnFocus"
+  />
   <p id="editor-hint" hidden>{{ $t('editor.pastEnd') }}</p>
 </template>
 

@@ -24,6 +24,9 @@ const title = computed(() => {
   <div>
     <ErrorNote :error="refusal" :title="title" />
     <div class="mt-2 flex flex-wrap gap-2">
+      <AppButton v-if="refusal.code === 'shows-withheld'" kind="danger" @click="session.showWithheld()">
+        {{ $t('editor.withheld.confirm') }}
+      </AppButton>
       <AppButton v-if="refusal.full" @click="session.retryNow()">{{ $t('common.retry') }}</AppButton>
       <AppButton @click="copy">{{ $t('save.copyText') }}</AppButton>
       <AppButton v-if="session.id && !refusal.full" @click="keep">{{ $t('save.asNewNote') }}</AppButton>

@@ -1282,11 +1282,11 @@ type GetNoteParams struct {
 
 // UpdateNoteParams defines parameters for UpdateNote.
 type UpdateNoteParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
-
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
+
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
 // ListChangesParams defines parameters for ListChanges.
@@ -1302,8 +1302,8 @@ type ListChangesParams struct {
 
 // ChangeTextParams defines parameters for ChangeText.
 type ChangeTextParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 
 	// Prefer `return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket.
 	Prefer *string `json:"Prefer,omitempty"`
@@ -1320,11 +1320,11 @@ type ChangeTextParams struct {
 
 // MergeTextParams defines parameters for MergeText.
 type MergeTextParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
-
 	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
 	TypedAt *TypedAt `json:"Typed-At,omitempty"`
+
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
 // CreateFileParams defines parameters for CreateFile.
@@ -1360,9 +1360,6 @@ type GetPublicParams struct {
 
 	// Below Also say whether a link would show a new note below this one.
 	Below *bool `form:"below,omitempty" json:"below,omitempty"`
-
-	// Shown Also say whether any link shows this note, also one of its own.
-	Shown *bool `form:"shown,omitempty" json:"shown,omitempty"`
 }
 
 // RestoreNoteParams defines parameters for RestoreNote.
@@ -1382,11 +1379,11 @@ type ListRevisionsParams struct {
 
 // RestoreRevisionParams defines parameters for RestoreRevision.
 type RestoreRevisionParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
-
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
+
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
 // ListRowsParams defines parameters for ListRows.
@@ -1427,8 +1424,8 @@ type ListSharesParams struct {
 
 // AcceptSuggestionParams defines parameters for AcceptSuggestion.
 type AcceptSuggestionParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-	ShowWithheld *ShowWithheld `form:"showWithheld,omitempty" json:"showWithheld,omitempty"`
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
 // ListNotificationsParams defines parameters for ListNotifications.
@@ -2320,14 +2317,6 @@ func (siw *ServerInterfaceWrapper) UpdateNote(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params UpdateNoteParams
 
-	// ------------- Optional query parameter "showWithheld" -------------
-
-	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
-	if err != nil {
-		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
-		return
-	}
-
 	headers := c.Request.Header
 
 	// ------------- Optional header parameter "If-Match" -------------
@@ -2346,6 +2335,25 @@ func (siw *ServerInterfaceWrapper) UpdateNote(c *gin.Context) {
 		}
 
 		params.IfMatch = &IfMatch
+
+	}
+
+	// ------------- Optional header parameter "Show-Withheld" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Show-Withheld")]; found {
+		var ShowWithheld ShowWithheld
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Show-Withheld, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Show-Withheld", valueList[0], &ShowWithheld, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Show-Withheld: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.ShowWithheld = &ShowWithheld
 
 	}
 
@@ -2587,15 +2595,26 @@ func (siw *ServerInterfaceWrapper) ChangeText(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params ChangeTextParams
 
-	// ------------- Optional query parameter "showWithheld" -------------
-
-	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
-	if err != nil {
-		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
-		return
-	}
-
 	headers := c.Request.Header
+
+	// ------------- Optional header parameter "Show-Withheld" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Show-Withheld")]; found {
+		var ShowWithheld ShowWithheld
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Show-Withheld, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Show-Withheld", valueList[0], &ShowWithheld, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Show-Withheld: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.ShowWithheld = &ShowWithheld
+
+	}
 
 	// ------------- Optional header parameter "Prefer" -------------
 	if valueList, found := headers[http.CanonicalHeaderKey("Prefer")]; found {
@@ -2701,14 +2720,6 @@ func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params MergeTextParams
 
-	// ------------- Optional query parameter "showWithheld" -------------
-
-	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
-	if err != nil {
-		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
-		return
-	}
-
 	headers := c.Request.Header
 
 	// ------------- Optional header parameter "Typed-At" -------------
@@ -2727,6 +2738,25 @@ func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
 		}
 
 		params.TypedAt = &TypedAt
+
+	}
+
+	// ------------- Optional header parameter "Show-Withheld" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Show-Withheld")]; found {
+		var ShowWithheld ShowWithheld
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Show-Withheld, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Show-Withheld", valueList[0], &ShowWithheld, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Show-Withheld: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.ShowWithheld = &ShowWithheld
 
 	}
 
@@ -3213,14 +3243,6 @@ func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 		return
 	}
 
-	// ------------- Optional query parameter "shown" -------------
-
-	err = runtime.BindQueryParameterWithOptions("form", true, false, "shown", c.Request.URL.Query(), &params.Shown, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
-	if err != nil {
-		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter shown: %w", err), http.StatusBadRequest)
-		return
-	}
-
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -3435,14 +3457,6 @@ func (siw *ServerInterfaceWrapper) RestoreRevision(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params RestoreRevisionParams
 
-	// ------------- Optional query parameter "showWithheld" -------------
-
-	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
-	if err != nil {
-		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
-		return
-	}
-
 	headers := c.Request.Header
 
 	// ------------- Optional header parameter "If-Match" -------------
@@ -3461,6 +3475,25 @@ func (siw *ServerInterfaceWrapper) RestoreRevision(c *gin.Context) {
 		}
 
 		params.IfMatch = &IfMatch
+
+	}
+
+	// ------------- Optional header parameter "Show-Withheld" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Show-Withheld")]; found {
+		var ShowWithheld ShowWithheld
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Show-Withheld, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Show-Withheld", valueList[0], &ShowWithheld, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Show-Withheld: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.ShowWithheld = &ShowWithheld
 
 	}
 
@@ -3882,12 +3915,25 @@ func (siw *ServerInterfaceWrapper) AcceptSuggestion(c *gin.Context) {
 	// Parameter object where we will unmarshal all parameters from the context
 	var params AcceptSuggestionParams
 
-	// ------------- Optional query parameter "showWithheld" -------------
+	headers := c.Request.Header
 
-	err = runtime.BindQueryParameterWithOptions("form", true, false, "showWithheld", c.Request.URL.Query(), &params.ShowWithheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
-	if err != nil {
-		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter showWithheld: %w", err), http.StatusBadRequest)
-		return
+	// ------------- Optional header parameter "Show-Withheld" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Show-Withheld")]; found {
+		var ShowWithheld ShowWithheld
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Show-Withheld, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Show-Withheld", valueList[0], &ShowWithheld, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Show-Withheld: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.ShowWithheld = &ShowWithheld
+
 	}
 
 	for _, middleware := range siw.HandlerMiddlewares {
@@ -5924,7 +5970,6 @@ type GetPublicResponseObject interface {
 type GetPublic200JSONResponse struct {
 	Above bool  `json:"above"`
 	Below *bool `json:"below,omitempty"`
-	Shown *bool `json:"shown,omitempty"`
 
 	// Withheld What visitors miss although members see it in the text.
 	Withheld *Withheld `json:"withheld,omitempty"`

@@ -1137,7 +1137,7 @@ export type Version = number;
 export type IfMatch = string;
 
 /**
- * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+ * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
  */
 export type ShowWithheld = boolean;
 
@@ -1364,16 +1364,15 @@ export type UpdateNoteData = {
          * The ETag of the version the change was made to. A change of text needs one; `*` does not do.
          */
         'If-Match'?: string;
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         */
+        'Show-Withheld'?: boolean;
     };
     path: {
         id: string;
     };
-    query?: {
-        /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-         */
-        showWithheld?: boolean;
-    };
+    query?: never;
     url: '/api/v1/notes/{id}';
 };
 
@@ -1563,10 +1562,6 @@ export type GetPublicData = {
          * Also say whether a link would show a new note below this one.
          */
         below?: boolean;
-        /**
-         * Also say whether any link shows this note, also one of its own.
-         */
-        shown?: boolean;
     };
     url: '/api/v1/notes/{id}/public';
 };
@@ -1587,7 +1582,6 @@ export type GetPublicResponses = {
     200: {
         above: boolean;
         below?: boolean;
-        shown?: boolean;
         withheld?: Withheld;
     };
 };
@@ -2098,17 +2092,16 @@ export type RestoreRevisionData = {
          * The ETag of the version the change was made to. A change of text needs one; `*` does not do.
          */
         'If-Match'?: string;
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         */
+        'Show-Withheld'?: boolean;
     };
     path: {
         id: string;
         version: number;
     };
-    query?: {
-        /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-         */
-        showWithheld?: boolean;
-    };
+    query?: never;
     url: '/api/v1/notes/{id}/revisions/{version}/restore';
 };
 
@@ -2177,6 +2170,10 @@ export type ChangeTextData = {
     body: NewEdit;
     headers?: {
         /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         */
+        'Show-Withheld'?: boolean;
+        /**
          * `return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket.
          */
         Prefer?: string;
@@ -2196,12 +2193,7 @@ export type ChangeTextData = {
     path: {
         id: string;
     };
-    query?: {
-        /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-         */
-        showWithheld?: boolean;
-    };
+    query?: never;
     url: '/api/v1/notes/{id}/changes';
 };
 
@@ -2230,16 +2222,15 @@ export type MergeTextData = {
          * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
          */
         'Typed-At'?: number;
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         */
+        'Show-Withheld'?: boolean;
     };
     path: {
         id: string;
     };
-    query?: {
-        /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-         */
-        showWithheld?: boolean;
-    };
+    query?: never;
     url: '/api/v1/notes/{id}/changes/merge';
 };
 
@@ -2401,16 +2392,17 @@ export type UpdateThreadResponse = UpdateThreadResponses[keyof UpdateThreadRespo
 
 export type AcceptSuggestionData = {
     body?: never;
+    headers?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         */
+        'Show-Withheld'?: boolean;
+    };
     path: {
         id: string;
         threadId: string;
     };
-    query?: {
-        /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
-         */
-        showWithheld?: boolean;
-    };
+    query?: never;
     url: '/api/v1/notes/{id}/threads/{threadId}/accept';
 };
 

@@ -5,13 +5,14 @@ import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import { useNotices } from '@/ui/notices'
-import { useIsPublic } from '../../sharing/public'
+import { usePublicState } from '../../sharing/public'
 import { WithheldGuard } from './withheld'
 
-/** Asks before an edit of a public note shows withheld text to visitors. */
+/** Asks before an edit shows withheld text to visitors. If the page does not know of them, the server refuses it. */
 const props = defineProps<{ note?: Note; view: () => EditorView | undefined }>()
+const emit = defineEmits<{ agreed: [] }>()
 const notices = useNotices()
-const isPublic = useIsPublic()
+const publicState = usePublicState()
 const open = ref(false)
 const words = ref('')
 
@@ -20,13 +21,14 @@ function ask(published: string) {
   open.value = true
 }
 const guard = new WithheldGuard({
-  view: () => props.view(),
-  isPublic: () => !!props.note && isPublic(props.note),
+  mayBePublic: () => !!props.note && publicState.mayBePublic(props.note),
+  prepare: () => props.note && publicState.refresh(props.note),
   ask,
 })
 
 function agree() {
   const view = props.view()
+  emit('agreed')
   if (view && !guard.agree(view)) notices.show(t('editor.withheld.repeat'))
   return Promise.resolve()
 }

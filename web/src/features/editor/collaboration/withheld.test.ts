@@ -1,7 +1,6 @@
 // @vitest-environment jsdom
 import { readFileSync } from 'node:fs'
 import { Transaction } from '@codemirror/state'
-import type { EditorView } from '@codemirror/view'
 import { expect, it, onTestFinished } from 'vitest'
 import { findBlock } from '@/lib/markdown/frontMatter'
 import { withheldIn } from '@/lib/markdown/withheld'
@@ -11,13 +10,9 @@ import { WithheldGuard } from './withheld'
 
 const block = '---\nStatus: Open\n---\n'
 
-function guarded(marked: string, { above = '', isPublic = true as boolean | Promise<boolean> } = {}) {
+function guarded(marked: string, { above = '', isPublic = true } = {}) {
   const asked: string[] = []
-  const guard = new WithheldGuard({
-    view: (): EditorView => editor.view,
-    isPublic: () => isPublic,
-    ask: (words) => asked.push(words),
-  })
+  const guard = new WithheldGuard({ mayBePublic: () => isPublic, prepare() {}, ask: (words) => asked.push(words) })
   const editor = new TestEditor(
     marked,
     textAbove.of(() => above),
@@ -61,23 +56,6 @@ it.each([
   const { editor, asked } = guarded('```base\nfilters: Client\n```\n\nText‸')
   editor.view.dispatch({ changes, filter: false })
   expect(asked).toEqual(['filters: Client'])
-})
-
-it('an edit waits until it is known that a colleague has published the note', async () => {
-  const isPublic = Promise.resolve(true)
-  const { editor, asked } = guarded('‸\n----\nPay: 5\n---\n', { isPublic })
-  editor.type('Hi')
-  await isPublic
-  expect([editor.text, asked]).toEqual(['\n----\nPay: 5\n---\n', ['Pay: 5']])
-})
-
-it('in a private note, it is then made with all that both have typed meanwhile', async () => {
-  const isPublic = Promise.resolve(false)
-  const { editor, asked } = guarded('‸\n----\nPay: 5\n---\n', { isPublic })
-  editor.type('Hi')
-  editor.view.dispatch({ changes: { from: 12, insert: '00' }, annotations: Transaction.remote.of(true) })
-  await isPublic
-  expect([editor.marked.replace(/\n+/g, '\n'), asked]).toEqual(['Hi‸\n----\nPay: 500\n---\n', []])
 })
 
 it('asks again if a colleague has added withheld words since the person agreed', () => {

@@ -1,94 +1,79 @@
 // What public links leave out of a note stays left out, unless the person agrees.
-import { type ChangeSet, Transaction } from '@codemirror/state'
+import { type ChangeDesc, type EditorState, type Text, Transaction } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import { endsSection, hiddenParts, publishedBy } from './published'
+import { findViews } from '@/lib/markdown/view'
+import type { Range } from '@/lib/markdown/withheld'
+import { isWithheldWith, withheldParts } from '../marks/withheld'
 
-/** The text that a transaction inserts before the cursor. */
-function typedBy({ startState, changes, newDoc, newSelection }: Transaction): string {
-  return newDoc.sliceString(changes.mapPos(startState.selection.main.from, -1), newSelection.main.head)
+const viewsOfText = new WeakMap<Text, Range[]>()
+
+/** The withheld sections of a text, and then the settings of its views. */
+function hiddenParts(state: EditorState, doc = state.doc): Range[] {
+  if (!viewsOfText.has(doc)) viewsOfText.set(doc, findViews(doc.toString()))
+  const sections = withheldParts(state, doc)
+  const views = viewsOfText.get(doc)!.filter(({ from }) => from >= (sections.at(-1)?.to ?? 0))
+  return [...sections, ...views.map(({ from, to }) => ({ from: doc.lineAt(from).to, to }))]
+}
+
+/** The withheld words that a transaction would show to visitors. */
+export function publishedBy({ startState, changes, newDoc }: Transaction): string {
+  const kept = hiddenParts(startState).flatMap((part) => keptOf(part, changes))
+  if (!kept.length) return ''
+  const after = hiddenParts(startState, newDoc)
+  const starts = [0, ...after.map(({ to }) => to)]
+  const shown = starts.map((from, index) => ({ from, to: after[index]?.from ?? newDoc.length }))
+  const common = (a: Range, b: Range) => newDoc.sliceString(Math.max(a.from, b.from), Math.min(a.to, b.to))
+  const text = kept.flatMap((part) => shown.map((range) => common(part, range))).join('')
+  return /[\p{L}\p{N}]/u.test(text) ? text.replace(/^[-`~]+$/gm, '').trim() : ''
+}
+
+/** Whether it is Enter in an empty line, and ends a section that has no closing line. Visitors see what follows. */
+function endsSection(tr: Transaction): boolean {
+  const { startState: state } = tr
+  const at = state.selection.main.head
+  if (!tr.isUserEvent('input.newline') || state.doc.lineAt(at).text.trim()) return false
+  return isWithheldWith(state, at, 'x') && !isWithheldWith(tr.state, tr.newSelection.main.head, 'x')
+}
+
+/** Where the unchanged pieces of a range are after a change. */
+function keptOf({ from, to }: Range, changes: ChangeDesc): Range[] {
+  const pieces: Range[] = []
+  changes.iterGaps((before, after, length) => {
+    const [start, end] = [Math.max(from, before), Math.min(to, before + length)]
+    if (start < end) pieces.push({ from: start - before + after, to: end - before + after })
+  })
+  return pieces
 }
 
 interface GuardOptions {
-  view(): EditorView | undefined
-  /** It is also called when the cursor comes to withheld text, so that the answer is usually there at once. */
-  isPublic(): boolean | Promise<boolean>
+  mayBePublic(): boolean
+  /** The cursor is at withheld text, so `mayBePublic` may soon be asked. */
+  prepare(): void
   /** Without words, it is about those that the person will type. */
   ask(words: string): void
-}
-
-/** An edit that waits for the answer whether the note is public. */
-interface Waiting {
-  tr: Transaction
-  /** The edit after those that colleagues have made meanwhile. */
-  changes: ChangeSet
-  cursor: number
-  /** What the person has typed meanwhile. */
-  typed: string
 }
 
 /** Holds back this person's edits, also undo, that would publish withheld words. */
 export class WithheldGuard {
   private held: Transaction | undefined
   private agreedWords: string | undefined
-  private waiting: Waiting | undefined
-  private isReleasing = false
 
   constructor(private readonly options: GuardOptions) {}
 
   readonly allows = (tr: Transaction): boolean => {
-    if (this.isReleasing) return true
-    if (this.waiting && tr.docChanged) return this.follow(this.waiting, tr)
     if (tr.annotation(Transaction.remote)) return true
-    const words = tr.docChanged ? publishedBy(tr) : ''
-    if (words || endsSection(tr)) return this.mayPublish(tr, words)
-    const head = tr.newSelection.main.from
-    const isMoved = tr.docChanged || tr.selection
-    if (isMoved && hiddenParts(tr.startState).some(({ from, to }) => from <= head && head <= to)) {
-      void this.options.isPublic()
-    }
-    return true
-  }
-
-  private mayPublish(tr: Transaction, words: string): boolean {
+    const { startState: state } = tr
+    const head = (tr.docChanged ? state.selection : tr.newSelection).main.from
+    if (hiddenParts(state).some(({ to }) => head <= to)) this.options.prepare()
+    if (!tr.docChanged) return true
+    const words = publishedBy(tr)
+    if (!(words || endsSection(tr)) || !this.options.mayBePublic()) return true
     const isAgreed = words === this.agreedWords
     this.agreedWords = undefined
-    const isPublic = !isAgreed && this.options.isPublic()
-    if (isPublic === false) return true
+    if (isAgreed) return true
     this.held = tr
-    if (isPublic === true) {
-      this.options.ask(words)
-      return false
-    }
-    const waiting = (this.waiting = { tr, changes: tr.changes, cursor: tr.newSelection.main.head, typed: '' })
-    void isPublic.then((isShown) => {
-      this.waiting = undefined
-      if (isShown) this.options.ask(words)
-      else this.release(waiting)
-    })
+    this.options.ask(words)
     return false
-  }
-
-  private follow(waiting: Waiting, tr: Transaction): boolean {
-    if (!tr.annotation(Transaction.remote)) {
-      waiting.typed += typedBy(tr)
-      return false
-    }
-    waiting.cursor = tr.changes.map(waiting.changes, true).mapPos(waiting.cursor)
-    waiting.changes = waiting.changes.map(tr.changes)
-    return true
-  }
-
-  private release({ tr, changes, cursor, typed }: Waiting): void {
-    const view = this.options.view()
-    if (view?.state.doc.length !== changes.length) return // it has been closed
-    this.isReleasing = true
-    try {
-      if (tr.startState === view.state) view.dispatch(tr)
-      else view.dispatch({ changes, selection: { anchor: cursor }, filter: false, userEvent: 'input' })
-      if (typed) view.dispatch(view.state.replaceSelection(typed), { userEvent: 'input.type' })
-    } finally {
-      this.isReleasing = false
-    }
   }
 
   /** Makes the edit. Returns false if a colleague has changed the text meanwhile, and the person must repeat it. */
