@@ -48,6 +48,9 @@ func TestTwoEditsThatPublishTextOnlyTogetherAreAConflict(t *testing.T) {
 		"both names are deleted": {
 			section, strings.Replace(section, "A: x\n", "", 1), strings.Replace(section, "B: y\n", "", 1),
 		},
+		"a line is added to what the other publishes": {
+			"----\nA: x\n---\n", "----\nA: x\nB: " + marker + "\n---\n", "Hi\n\n----\nA: x\n---\n",
+		},
 		"a deleted view is changed":  {view, "", strings.Replace(view, "x", marker, 1)},
 		"a view comes behind a word": {"", "Hi ", strings.Replace(view, "x", marker, 1)},
 	} {

@@ -92,10 +92,10 @@ func serverConfig(dir string) embeddedpg.Config {
 	return embeddedpg.Config{DataDir: dir + "/data", BinDir: os.Getenv(EnvBinDir), Settings: embeddedpg.ForTests()}
 }
 
-// root has the directories of all servers of this process, and is deleted after its end, even after a kill.
+// parentDir has the directories of all servers of this process, and is deleted after its end, even after a kill.
 //
 //nolint:gochecknoglobals // one for each process
-var root struct {
+var parentDir struct {
 	once  sync.Once
 	dir   string
 	alive io.Closer
@@ -104,15 +104,15 @@ var root struct {
 
 // openTempDir creates a directory that PostgreSQL's account can enter.
 func openTempDir() (string, error) {
-	root.once.Do(func() {
-		if root.dir, root.err = openDirIn(fastDir()); root.err == nil {
-			root.alive, root.err = removeAfterExit(root.dir)
+	parentDir.once.Do(func() {
+		if parentDir.dir, parentDir.err = openDirIn(fastDir()); parentDir.err == nil {
+			parentDir.alive, parentDir.err = removeAfterExit(parentDir.dir)
 		}
 	})
-	if root.err != nil {
-		return "", root.err
+	if parentDir.err != nil {
+		return "", parentDir.err
 	}
-	return openDirIn(root.dir)
+	return openDirIn(parentDir.dir)
 }
 
 func openDirIn(parent string) (string, error) {

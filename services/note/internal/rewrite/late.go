@@ -78,8 +78,7 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		if err != nil {
 			return nil, err
 		}
-		showsTheirs := withheld.Shown(n.Body, merged.Text) && !withheld.Shown(base, text)
-		if showsTheirs || withheld.ShownByMerge(text, n.Body, merged.Text) { // nobody has been asked
+		if withheld.ShownUnseen(base, text, n.Body, merged.Text) {
 			merged = merge.AsConflict(merged.Text, n.Body)
 		}
 		key := late.Edits[len(late.Edits)-1].Key

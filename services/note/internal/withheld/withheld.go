@@ -24,11 +24,25 @@ func Shown(before, after string) bool {
 	if markdown.MayHaveView(before) && isInProse(before, after) { // most keystrokes need no parser
 		return false
 	}
-	return ShownByMerge(before, before, after)
+	return shownByMerge(before, before, after)
 }
 
-// ShownByMerge is Shown for what is withheld in an author's own text, which is merged into the saved one.
-func ShownByMerge(own, saved, merged string) bool {
+// ShownUnseen reports whether a merge shows text that its author has not seen become public, when they turned base
+// into own. They cannot have agreed to that.
+func ShownUnseen(base, own, saved, merged string) bool {
+	if shownByMerge(own, saved, merged) {
+		return true
+	}
+	if !Shown(saved, merged) {
+		return false
+	}
+	_, known := split(base)
+	_, present := split(saved)
+	return known != present || !Shown(base, own)
+}
+
+// shownByMerge is Shown for what is withheld in an author's own text, which is merged into the saved one.
+func shownByMerge(own, saved, merged string) bool {
 	publicBefore, hiddenBefore := split(own)
 	if hiddenBefore == "" {
 		return false
