@@ -65,7 +65,9 @@ export function prepareComposition(view: EditorView): void {
   const hasMarks =
     to > state.doc.lineAt(from).to || marksOfPairs(pairs).some((mark) => mark.from < to && mark.to > from)
   if (!empty && hasMarks) view.dispatch({ changes: { from, to }, userEvent: 'delete.selection' })
-  if (empty && walls.some(({ outer }) => isInside(outer, from))) {
-    view.dispatch(state.replaceSelection('\n'), { userEvent: 'input.newline' })
-  }
+  const wall = empty ? walls.find(({ outer }) => isInside(outer, from)) : undefined
+  if (wall?.name === 'Divider' && from <= wall.from) {
+    const above = { changes: { from, insert: '\n' }, selection: { anchor: from } }
+    view.dispatch(above, { userEvent: 'input.newline', filter: false })
+  } else if (wall) view.dispatch(state.replaceSelection('\n'), { userEvent: 'input.newline' })
 }
