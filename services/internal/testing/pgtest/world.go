@@ -10,6 +10,7 @@ package pgtest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"testing"
@@ -77,8 +78,12 @@ func StartServer(t testing.TB) *embeddedpg.Server {
 	if err != nil {
 		t.Fatal(err)
 	}
+	alive, err := removeAfterExit(server.DataDir(), server.SocketDir())
+	if err != nil {
+		t.Fatal(errors.Join(err, stopAndRemove(server, dir)))
+	}
 	t.Cleanup(func() {
-		if err := stopAndRemove(server, dir); err != nil {
+		if err := errors.Join(stopAndRemove(server, dir), alive.Close()); err != nil {
 			t.Error(err)
 		}
 	})
