@@ -1,7 +1,10 @@
 // @vitest-environment jsdom
 // What was metadata stays in the leading sections, which public links withhold.
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { withheldIn } from '@/lib/markdown/withheld'
 import { Workspace } from '../testdata/workspace'
+import { splitSections } from './formats/sections'
 
 const section = (...lines: string[]) => `---\n${lines.join('\n')}\n---\n`
 const [named, link] = ['file: "[[deal.pdf]]"', '[deal.pdf](file:deal.pdf)']
@@ -50,6 +53,19 @@ it.each<[string, string, string, string[]?]>([
 ])('front matter with %s', async (_, given, kept, report = []) => {
   const note = await imported({ 'a.md': `${given}Text`, 'deal.pdf': 'secret' })
   expect(note).toMatchObject({ tags: ['x'], body: `${kept}Text`, report })
+})
+
+const shapes = JSON.parse(readFileSync('../services/api/frontmatter/testdata/withheld.json', 'utf8'))
+
+it.each<string>(shapes.withheld)('what a public link withholds of %j stays withheld', async (shape) => {
+  const { body = '' } = await imported({ 'Offer.md': `${shape}\nText` })
+  const end = withheldIn(body).at(-1)?.to
+  expect(body.slice(0, end)).toMatch(/[:：]/)
+  expect(body.slice(end).trim()).toBe('Text')
+})
+
+it.each<string>(shapes.prose)('what a public link shows of %j is no front matter', (text) => {
+  expect(splitSections(text).sections).toEqual([])
 })
 
 it.each(['secret', '# secret'])('%j does not lose the key that keeps it private', async (line) => {
