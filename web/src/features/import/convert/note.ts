@@ -1,3 +1,4 @@
+import type { ImportedThread } from '@/api/gen/note'
 import type { Problem } from '../report/problem'
 
 /** A part of a note that is not imported as it is. */
@@ -98,20 +99,13 @@ export interface Found {
   /** It is a page of a site. A link to another page that is not in the export becomes text. */
   isOfSite?: boolean
   /** The comments on a note of Noteworks. */
-  threads?: Discussion[]
+  threads?: ImportedThread[]
+  /** It only has the comments that did not fit into the note above. */
+  isForComments?: boolean
   seen?: Seen
   losses?: Loss[]
   /** What is attached if the note lacks something. Default: the file that it was found in. */
   original?: () => Attachment
-}
-
-export interface Discussion {
-  /** The words that it is about; missing for the whole note. */
-  on?: string
-  /** What a suggestion would put in their place. */
-  suggests?: string
-  resolved?: boolean
-  said: { by: string; at: string; text: string }[]
 }
 
 /** Names a note, or a part of it, in the report. */

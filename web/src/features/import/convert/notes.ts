@@ -29,6 +29,7 @@ import { endingOf, notionIdOf } from '../read/paths'
 import { unknownKind } from '../read/unsupported'
 import { fitted } from './limits'
 import { withPropertyLosses } from './properties'
+import { withCommentNotes } from './threads'
 import type { Source } from '../read/source'
 
 /** Whether a file may hold notes. Others are attached to the notes that link to them. */
@@ -71,7 +72,7 @@ export async function* notesIn(source: Source, folders: Folders): AsyncGenerator
   const note = withOutlineFields(await withDocmostFields(notionIdOf(source.path) ? asNotionPage(read) : read, folders), source, folders)
   // The date of a copied file may be older than the one written in it.
   const changedAt = note.createdAt && source.changedAt && note.createdAt > source.changedAt ? note.createdAt : source.changedAt
-  yield finished({ ...note, updatedAt: note.updatedAt ?? changedAt })
+  yield* withCommentNotes({ ...note, updatedAt: note.updatedAt ?? changedAt }).map(finished)
   for await (const row of rowsWithoutPage(note, folders)) yield dated(row)
 }
 

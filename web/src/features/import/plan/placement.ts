@@ -83,8 +83,8 @@ function stateOf(
   place: string | undefined,
   { withDeleted, withElsewhere }: Choices,
 ): Pick<Step, 'state' | 'question'> {
-  const { match } = one
-  if (!match) return { state: 'new' }
+  const { match, note, above } = one
+  if (!match) return { state: note.isForComments && !needsCommentNotes(above) ? 'skipped' : 'new' }
   if (match.isDeleted) return { state: withDeleted ? 'new' : 'skipped', question: 'deleted' }
 
   const parent = existingAbove(one) ?? place
@@ -97,6 +97,10 @@ function stateOf(
   if (match.origin === 'export') return { state: 'moved' }
   return { state: withElsewhere ? 'new' : 'skipped', question: 'elsewhere' }
 }
+
+/** The original of an export has all its comments, and so has a note that 0.7.0 imported. */
+const needsCommentNotes = (one?: Step) =>
+  !one?.match || one.state === 'new' || (one.state === 'here' && one.match.origin === 'import')
 
 export const isUnpublished = ({ isDraft, hasHiddenComments }: Planned): boolean => !!(isDraft || hasHiddenComments)
 

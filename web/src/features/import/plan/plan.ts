@@ -20,7 +20,7 @@ import { arranged, type Branch, type Placed } from './tree'
 
 type Traits = Pick<
   Found,
-  'id' | 'key' | 'anchors' | 'createdAt' | 'updatedAt' | 'isTable' | 'isDraft' | 'hasHiddenComments'
+  'id' | 'key' | 'anchors' | 'createdAt' | 'updatedAt' | 'isTable' | 'isDraft' | 'hasHiddenComments' | 'isForComments'
 >
 
 /** A note of the export, wherever it will go. Its text is read again when it is sent. */
@@ -189,13 +189,13 @@ function attachedToOurs(notes: Read[], folders: Folders): Set<Source> {
 function readOf(found: Found, source: Source): Read {
   const { body, properties = '', cells, attachments = [], losses = [] } = found
   const { id, path, key, title, rank, aliases, parent, position, anchors, blocks, linksAreNames } = found
-  const { isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments } = found
+  const { isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments, isForComments } = found
   const { createdAt, updatedAt, typedDates } = found
   const all = [...(found.isExact ? exactLinksIn : linksIn)(body), ...linksInProperties(found)]
   const links = all.filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
   return {
     ...{ source, id, path, key, title, rank, aliases, parent, position, anchors, blocks, linksAreNames },
-    ...{ isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments },
+    ...{ isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments, isForComments },
     ...{ createdAt, updatedAt, typedDates, links, losses },
     lines: links.length > 1 || isIndex ? listedIn(body) : [],
     digest: isFolder ? undefined : digestOf(cells ?? properties + body),

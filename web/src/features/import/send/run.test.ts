@@ -1,6 +1,5 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
-import type { NewNotes } from '@/api/gen/note'
 import type { Request, Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { Existing } from '../plan/existing'
@@ -60,28 +59,39 @@ it('the one request that creates a note brings its pin and its comments', async 
   expect(workspace.note('Plan')!.extras).toMatchObject({ pinned: true, threads })
 })
 
-it.each([
-  [413, 'body-too-large'],
-  [400, 'unknown-field'],
-])('after %i %s, the pin and the comments follow the note', async (status, code) => {
+it('a server that cannot save comments with their note ends the import', async () => {
   const plan = await planFor({ sources: [source('Plan.md', exported)], problems: [] }, {}, () => undefined)
   const steps = await placeNotes(plan, await Existing.read(new Workspace().send, 'ann'), {})
-  const accepted: unknown[] = []
-  const answer = (path: string, body: unknown) => {
-    const { items } = (body ?? {}) as NewNotes
-    if (items?.[0]!.extras) throw new ApiError(status, code, '', 't')
-    accepted.push(body ?? path.split('/').at(-1))
-    return { items }
-  }
-  const send: Send = <T>(path: string, { body }: Request = {}) => Promise.resolve().then(() => answer(path, body) as T)
+  const send: Send = () => Promise.reject(new ApiError(400, 'unknown-field', '', 't'))
+  const run = new Import(plan, steps, send, { progress: () => undefined })
+  await expect(run.run()).rejects.toMatchObject({ code: 'server-too-old' })
+})
 
-  await new Import(plan, steps, send, { progress: () => undefined }).run()
-  expect(accepted).toMatchObject([
-    { items: [{ title: 'Plan' }] },
-    'pin',
-    { body: '**Ann** (2026-01-02): Which?', anchor: { from: 4, to: 10 } },
-    { resolved: true },
-  ])
+const words = Array.from({ length: 400 }, (_, at) => `word${at}.`)
+const said = words.map((word) => `{ by: "Ann", at: "2026-01-02T10:00:00Z", text: "${word}${'ü'.repeat(5_000)}" }`)
+const discussed = { 'Plan.md': exported.replace(/said: .*/, `said: [${said.join()}]`) }
+
+it('comments that do not fit into one request arrive once, also after an interruption', async () => {
+  const workspace = new Workspace()
+  workspace.accepts = 2
+  await expect(workspace.imports(discussed)).rejects.toThrow('interrupted')
+  workspace.accepts = Infinity
+  await workspace.imports(discussed)
+
+  expect(workspace.tree).toEqual(['Plan', 'Plan / Plan (2)', 'Plan / Plan (3)'])
+  const requests = workspace.notes.map((note) => JSON.stringify(note))
+  expect(requests.join().match(/word\d+\./g)).toEqual(words)
+  for (const request of requests) {
+    expect(new Blob([request]).size).toBeLessThan(2 << 20)
+    expect(request).toContain('herons')
+  }
+})
+
+it('the report says where such comments are, and the original of the export gets none of them again', async () => {
+  expect((await new Workspace().imports(discussed)).report).toEqual(['Plan.md: partly manyComments'])
+  const original = new Workspace()
+  original.write('Plan', { id: '0190a5b4-0000-7000-8000-000000000001' })
+  expect((await original.imports(discussed)).made).toBe(0)
 })
 
 it('looking through files ends when it is cancelled', async () => {

@@ -1,4 +1,4 @@
-import type { ImportedNote, NewNote, NoteExtras } from '@/api/gen/note'
+import type { ImportedNote, NewNote } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { explain } from '@/ui/failure'
@@ -14,8 +14,7 @@ import type { Source } from '../read/source'
 import type { Problem } from '../report/problem'
 import { Assignees } from './assignees'
 import { Draft } from './draft'
-import { extrasOf } from './extras'
-import { Requests } from './requests'
+import { Requests, tooOld } from './requests'
 
 /** Requests at the same time. */
 const workers = 4
@@ -39,9 +38,6 @@ export interface Options {
 /** A note on its way. With `missingFiles`, it is there already, and gets only these. */
 interface Sent extends Pick<Step, 'parentId' | 'missingFiles'> {
   draft: Draft
-  extras?: NoteExtras
-  /** Those that were refused together with the note. */
-  lateExtras?: NoteExtras
 }
 
 /** Imports what was planned. Stops when `signal` aborts, or throws when nothing more can be imported. */
@@ -106,7 +102,7 @@ export class Import {
       if (!one) break
       const { id, note, parentId, missingFiles } = one
       const sent = await this.draft(one)
-        .then((draft) => ({ draft, parentId, missingFiles, extras: extrasOf(draft.found) }))
+        .then((draft) => ({ draft, parentId, missingFiles }))
         .catch(() => undefined)
       await pause()
       if (this.options.signal?.aborted) return [] // its conversion was ended
@@ -117,7 +113,7 @@ export class Import {
       }
       some.push(sent)
       size += sent.draft.body.length
-      if (sent.draft.files.size || sent.extras?.threads?.length) break
+      if (sent.draft.files.size || sent.draft.found.threads?.length) break
     }
     return some
   }
@@ -191,8 +187,9 @@ export class Import {
     const { id, body, found } = one.draft
     const { createdAt, updatedAt } = datesOf(found)
     const dates = { createdAt: createdAt.toISOString(), updatedAt: updatedAt.toISOString() }
-    const { title, tags } = found
-    return { id, parentId: this.parentOf(one), body, title, tags, extras: one.extras, ...dates }
+    const { title, tags, pinned, archived, threads } = found
+    const extras = pinned || archived || threads?.length ? { pinned, archived, threads } : undefined
+    return { id, parentId: this.parentOf(one), body, title, tags, extras, ...dates }
   }
 
   /** Writes notes with one request. Returns those that are there now. */
@@ -206,16 +203,11 @@ export class Import {
     }
   }
 
-  /** A note that is too deep for a tree comes beside its parent. Extras that it cannot carry follow it. */
+  /** A note that is too deep for a tree comes beside its parent. */
   private async alone(one: Sent): Promise<ImportedNote | undefined> {
     try {
       return (await this.requests.create([this.newNote(one)]))[0]
     } catch (err) {
-      if (isAboutExtras(err) && one.extras) {
-        one.lateExtras = one.extras
-        one.extras = undefined
-        return this.alone(one)
-      }
       const parent = this.parentOf(one) ?? ''
       if (!(err instanceof ApiError) || err.code !== 'too-deep' || !this.parents.has(parent)) throw err
       one.parentId = this.parents.get(parent)
@@ -224,20 +216,14 @@ export class Import {
     }
   }
 
-  /** Adds what belongs to notes that are written. A later import can tell which files are missing. */
+  /** Uploads the files of notes that are written. A later import can tell which are missing. */
   private async complete(some: Sent[]): Promise<void> {
-    for (const { draft, missingFiles, lateExtras = {} } of some) {
-      const { id, found, body, files } = draft
-      const attempt = (part: string | undefined, work: Promise<unknown>) =>
-        work.catch((err: unknown) => this.refused(placeOf(found, part), err))
-      if (lateExtras.pinned) await attempt(undefined, this.requests.mark(id, 'pin'))
-      if (lateExtras.archived) await attempt(undefined, this.requests.mark(id, 'archive'))
-      for (const [at, thread] of (lateExtras.threads ?? []).entries()) {
-        await attempt(thread.comments[0], this.requests.discuss(id, body, `${id} ${at}`, thread))
-      }
-      for (const { id: file, name, content } of files.values()) {
-        if (missingFiles && !missingFiles.has(file)) continue
-        await attempt(name, this.requests.upload({ id: file, note: id, name, content }))
+    for (const { draft, missingFiles } of some) {
+      for (const { id, name, content } of draft.files.values()) {
+        if (missingFiles && !missingFiles.has(id)) continue
+        await this.requests
+          .upload({ id, note: draft.id, name, content })
+          .catch((err: unknown) => this.refused(placeOf(draft.found, name), err))
       }
     }
   }
@@ -250,13 +236,8 @@ export class Import {
   }
 }
 
-/** A full workspace, or one that cannot be reached, refuses all other notes, too. */
-const endsImport = (err: unknown) => !(err instanceof ApiError) || err.temporary || err.full
-
-/** A server of 0.7.0 knows none. */
-const isAboutExtras = (err: unknown) =>
-  err instanceof ApiError &&
-  /^(?:too-many-(?:threads|comments)|invalid-text|body-too-large|unknown-field)$/.test(err.code)
+/** A workspace that is full, too old or cannot be reached refuses other notes, too. */
+const endsImport = (err: unknown) => !(err instanceof ApiError) || err.temporary || err.full || err.code === tooOld
 
 /** The titles of a note and those above it. */
 function tagsOf(one: Step | undefined): string[] {

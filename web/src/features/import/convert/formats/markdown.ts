@@ -1,7 +1,8 @@
 import { outlineOf } from '@/lib/markdown/headings'
 import { oneLine } from '@/lib/markdown/plain'
 import { dateOf, hasOrder } from '../dates'
-import { type Discussion, type Found, paragraphs, Rank } from '../note'
+import { type Found, paragraphs, Rank } from '../note'
+import { type Discussion, threadOf } from '../threads'
 import { around, folderOf, nameIn, nameOf, notionIdOf, plainly, stemOf } from '../../read/paths'
 import { commonMarkdown } from './dialect'
 import { blockOf, type Exported, splitExported } from './exported'
@@ -127,7 +128,7 @@ function pastIn(value: unknown): Date | undefined {
 function exported(path: string, front: FrontMatter, ours: Exported): Omit<Found, 'path' | 'title' | 'tags'> {
   for (const name of ['id', 'owner']) front.take(textsOf, name)
   const position = front.take((value) => Number(value) || undefined, 'position')
-  const threads = front.take(threadsIn, 'comments')
+  const threads = front.take(threadsIn, 'comments')?.filter(({ said }) => said.length).map(threadOf)
   const [body, properties] = [ours.body.replace(/^\n/, ''), blockOf(ours, front.left())]
   // Other people's notes are in a folder that is no note.
   const parent = !position && /(?:^|\/)Shared\/$/.test(folderOf(path)) ? around(folderOf(path)) : undefined
@@ -152,7 +153,10 @@ const flagIn = (value: unknown) => (value === 'true' || value === 'false' ? valu
 const titleIn = (value: unknown, typed: string) => (typeof value !== 'string' ? undefined : /^[^"'|>\n]+$/.test(typed) ? typed : value.trim())
 
 function threadsIn(value: unknown): Discussion[] | undefined {
-  const isThread = (one: Partial<Discussion> | null) => Array.isArray(one?.said)
+  const isText = (field: unknown) => typeof field === 'string'
+  const isComment = (one?: Discussion['said'][number]) => [one?.by, one?.at, one?.text].every(isText)
+  const isThread = (one: Partial<Discussion> | null) =>
+    Array.isArray(one?.said) && one.said.every(isComment) && isText(one.on ?? '')
   return Array.isArray(value) && value.every(isThread) ? (value as Discussion[]).map((one) => ({ ...one, resolved: flagIn(one.resolved) })) : undefined
 }
 
