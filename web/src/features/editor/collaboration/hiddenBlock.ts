@@ -33,14 +33,14 @@ export class HiddenBlock {
   readonly filter = Prec.highest(
     EditorState.transactionFilter.of((tr) => {
       const isTyped = tr.docChanged && !tr.annotation(Transaction.remote)
-      if (!isTyped || !this.hides || this.length || !blockIn(tr.newDoc).text) return tr
-      return [tr, { changes: { from: 0, insert: fourthDash }, sequential: true }]
+      const changes = isTyped && this.repairOf(tr.newDoc)
+      return changes ? [tr, { changes, sequential: true }] : tr
     }),
   )
 
   /**
-   * Returns the note's change for one of the editor. Undo and concurrent edits get past `filter`: if the text
-   * would begin with a block now, its first rule gets a fourth dash, and `repair` does that in the editor.
+   * Returns the note's change for one of the editor. Undo and concurrent edits get past `filter`, so the change may
+   * include a `repair`, which the editor must make, too.
    */
   typed(change: ChangeSet): { change: ChangeSet; repair?: ChangeSet } {
     const { length, note } = this
@@ -50,8 +50,8 @@ export class HiddenBlock {
     const moved = length ? ChangeSet.of(parts, note.length) : change
     this.note = moved.apply(note)
     if (lacksBreak) this.length++
-    if (length || !this.measure()) return { change: moved }
-    const repair = ChangeSet.of({ from: 0, insert: fourthDash }, this.note.length)
+    const repair = this.repairOf(this.note)
+    if (!repair) return { change: moved }
     this.note = repair.apply(this.note)
     return { change: moved.compose(repair), repair }
   }
@@ -70,6 +70,12 @@ export class HiddenBlock {
   setHides(hides: boolean): ChangeSet {
     this.hides = hides
     return this.edited(ChangeSet.empty(this.note.length))
+  }
+
+  /** If typing has made a text begin with a block, its first rule gets a fourth dash. */
+  private repairOf(typed: Text): ChangeSet | undefined {
+    const isNewBlock = this.hides && !this.length && blockIn(typed).text
+    return isNewBlock ? ChangeSet.of({ from: 0, insert: fourthDash }, typed.length) : undefined
   }
 
   private measure(): number {
