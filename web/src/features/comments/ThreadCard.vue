@@ -11,7 +11,6 @@ import IconButton from '@/ui/IconButton.vue'
 import { oneLine } from '@/lib/markdown/plain'
 import type { EditSession } from '@/data/saving/session'
 import { useSession } from '@/data/session/store'
-import { askingBeforeShowing } from '../sharing/withheld'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import CommentItem from './CommentItem.vue'
@@ -68,11 +67,8 @@ function cancel() {
 async function resolve(accept = false) {
   const next = card.value?.nextElementSibling
   if (!canResolve.value) return
-  await resolving.change(async (api, id) => {
-    if (!accept) return api.resolveThread(id, props.thread.id, !props.thread.resolvedAt)
-    await props.session.flush()
-    return askingBeforeShowing((agrees) => api.acceptSuggestion(id, props.thread.id, agrees))
-  })
+  if (accept) await resolving.accept(props.thread.id, props.session.flush())
+  else await resolving.change((api, id) => api.resolveThread(id, props.thread.id, !props.thread.resolvedAt))
   await nextTick()
   if (isFocusLost() && next instanceof HTMLElement) next.focus()
 }

@@ -43,8 +43,12 @@ export function useThreadActions(noteId: () => string) {
       edit((all) => withThread(all, thread))
     })
 
-  const accept = (thread: string) =>
-    change((api, note) => askingBeforeShowing((agrees) => api.acceptSuggestion(note, thread, agrees)))
+  /** `typed` settles when the person's own edits are saved. */
+  const accept = (thread: string, typed?: Promise<unknown>) =>
+    change(async (api, note) => {
+      await typed
+      return askingBeforeShowing((agrees) => api.acceptSuggestion(note, thread, agrees))
+    })
 
   const removeThread = (thread: string) =>
     run(async () => {
