@@ -185,7 +185,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		SCIM:   &scim.Service{DB: s.db, Accounts: accounts, Groups: groups},
 		Tokens: auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
 	}
-	handler := program.ConfirmWrites(api.Handler())
+	handler := program.ConfirmWrites(api.Handler(), rest.ReadingPosts()...)
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithListener(cfg.Listeners[cfg.HTTPAddr]),
 		httpserver.WithRequestTimeout(cfg.RequestTimeout),

@@ -13,6 +13,11 @@ import (
 // linkPath is where the web app shows the note of a link; the secret follows.
 const linkPath = "/p/"
 
+// ReadingPosts returns the paths of the operations that are a POST only to keep a link's secret out of the address.
+func ReadingPosts() []string {
+	return []string{"/api/v1/links/open", "/api/v1/links/pages", "/api/v1/links/file"}
+}
+
 // ListLinks returns the public links of a note.
 func (a *API) ListLinks(ctx context.Context, request userrest.ListLinksRequestObject) (userrest.ListLinksResponseObject, error) {
 	c, ctx := call.Incoming(ctx)
