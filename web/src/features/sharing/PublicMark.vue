@@ -3,7 +3,7 @@ import { Globe } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { useWorkspace } from '@/data/session/workspace'
-import { isWorking } from './public'
+import { isWorking, mayHaveParent } from './public'
 import { useLinks, usePublicAbove } from './queries'
 
 /** Tells the editors of a note that visitors can read it. */
@@ -12,7 +12,7 @@ const props = defineProps<{ note: Note; iconOnly?: boolean }>()
 /** Milliseconds. No event says that a colleague has published the note. */
 const refetchInterval = 60_000
 const links = useLinks(() => props.note, refetchInterval).data
-const isBelow = () => !!props.note.parentId
+const isBelow = () => mayHaveParent(props.note)
 const above = usePublicAbove(() => props.note, isBelow, refetchInterval).data
 const workspace = useWorkspace().data
 

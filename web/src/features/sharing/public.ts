@@ -6,6 +6,9 @@ import { useWorkspace } from '@/data/session/workspace'
 
 export const isWorking = ({ expiresAt }: Link): boolean => !expiresAt || Date.parse(expiresAt) > Date.now()
 
+/** A note does not name a parent that the person cannot see. The owner of a note sees all above it. */
+export const mayHaveParent = ({ parentId, role }: Note): boolean => !!parentId || role !== 'owner'
+
 /** Milliseconds for which `refresh` trusts the last response. */
 const freshTime = 2_000
 
@@ -15,9 +18,11 @@ export function usePublicState() {
   const workspace = useWorkspace().data
   return {
     /** It is true also if that is not known. */
-    mayBePublic({ id, parentId }: Note): boolean {
+    mayBePublic(note: Note): boolean {
+      const { id, parentId } = note
       const hasLink = client.getQueryData<Link[]>(keys.links(id))?.some(isWorking) ?? true
-      const isBelow = !!parentId && (client.getQueryData<boolean>([...keys.publicAbove(id), parentId]) ?? true)
+      const above = client.getQueryData<boolean>([...keys.publicAbove(id), parentId])
+      const isBelow = mayHaveParent(note) && (above ?? true)
       return !workspace.value?.publicLinksForbidden && (hasLink || isBelow)
     },
     /** No event says that a colleague has published a note. */
