@@ -157,7 +157,11 @@ func TestWhatIsSaidWhileItsWordsAreWithheldStaysWithheld(t *testing.T) {
 	link := a.publishes(top)
 	a.retype(a.ann, top, "yaml", "base")
 	a.makes(noteAt(top, "/threads/"+thread+"/comments"), args{"body": marker})
-	a.retype(a.ann, top, "base", "yaml")
+	n := a.note(a.ann, top)
+	agreed := http.Header{"If-Match": {fmt.Sprintf(`"%d"`, n.Version)}, "Show-Withheld": {"true"}}
+	published := args{"body": strings.Replace(n.Body, "base", "yaml", 1)}
+	_, err := a.ann.Do(a.ctx(), http.MethodPatch, noteAt(top, ""), agreed, published, nil)
+	a.must(err)
 
 	if got := a.visit(link, top); strings.Contains(got, marker) {
 		t.Errorf("a visitor gets\n%s", got)

@@ -65,6 +65,41 @@ func TestTwoEditsThatPublishTextOnlyTogetherAreAConflict(t *testing.T) {
 	}
 }
 
+func TestAnEditThatHasMissedAnotherIsNotTornIntoThePublicText(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	const block, view = "---\nPay: 5\n---\n", "```base\nfilters: x\n```\n"
+	for name, c := range map[string]struct {
+		base, saved, typed string
+		isRefused          bool
+	}{
+		"the properties are deleted":   {block, "", "---\nPay: 5 " + marker + "\n---\n", true},
+		"a view is deleted":            {"🙂\n" + view, "🙂\n", "🙂\n" + strings.Replace(view, "x", "x"+marker, 1), true},
+		"a view comes behind a word":   {"", "Hi ", strings.Replace(view, "x", marker, 1), true},
+		"properties come below a line": {"", "Hi\n", "---\nPay: " + marker + "\n---\n", true},
+		"both change a value":          {block, "---\nPay: 50\n---\n", "---\nPay: 5" + marker + "\n---\n", false},
+		"one types below the other":    {block, "---\nPay: 6\n---\n", block + "More ", false},
+	} {
+		id := a.writes("", "Page", c.base+publicText)
+		site := a.publishes(id)
+		a.replaces(id, c.saved+publicText)
+		typed := args{"version": 1, "key": "k", "change": textedit.Between(c.base+publicText, c.typed+publicText)}
+		sends := func(header http.Header) string {
+			_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes"), header, typed, nil)
+			return fmt.Sprint(err)
+		}
+		if got := sends(http.Header{"Seen-Version": {"1"}}); !strings.Contains(got, "409 edit-late") {
+			t.Errorf("%s: a client that can send late changes gets %s", name, got)
+		}
+		if got := sends(nil); strings.Contains(got, "409 shows-withheld") != c.isRefused {
+			t.Errorf("%s: another client gets %s", name, got)
+		}
+		if got := a.visit(site, id); strings.Contains(got, marker) {
+			t.Errorf("%s: a visitor gets\n%.3000s", name, got)
+		}
+	}
+}
+
 func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)
@@ -84,6 +119,9 @@ func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
 		"a restore":      func(string) request { return request{"POST", "/revisions/1/restore", ifMatch(2), nil} },
 		"a typed edit": func(string) request {
 			return request{"POST", "/changes", bearer, args{"version": 2, "key": uuid.NewString(), "change": above}}
+		},
+		"one with a sign-in": func(string) request {
+			return request{"POST", "/changes", nil, args{"version": 2, "key": uuid.NewString(), "change": above}}
 		},
 		"a suggestion": func(id string) request {
 			thread := a.discusses(id, "---", args{"replacement": "Hi\n---"})

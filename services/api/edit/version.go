@@ -27,6 +27,14 @@ type Edit struct {
 	Assistant bool `json:"assistant,omitempty"`
 	// BaseChecksum is the Checksum of the text before. Only the first edit of a version has it.
 	BaseChecksum string `json:"baseChecksum,omitempty"`
+	// Withheld is set if the edit has changed text that public links leave out. It is where that text was before.
+	Withheld *Span `json:"withheld,omitempty"`
+}
+
+// Span is the units [From:To] of a text.
+type Span struct {
+	From int `json:"from"`
+	To   int `json:"to"`
 }
 
 // Request asks the service to make a change. The change is for the text at Version; the service

@@ -37,18 +37,29 @@ func isView(code *ast.FencedCodeBlock, source []byte) bool {
 	return len(words) > 0 && words[0] == viewLanguage
 }
 
-// TouchesView reports whether the bytes [from:to] of a text touch the settings of a view. In a text that is beyond
-// the parser's limits, any may.
-func TouchesView(text string, from, to int) (touches bool) {
+// Range is the bytes [From:To] of a text.
+type Range struct{ From, To int }
+
+// ViewSettings returns where the settings of a text's views are. In a text that is beyond the parser's limits, they
+// may be anywhere.
+func ViewSettings(text string) (all []Range) {
 	if !MayHaveView(text) {
-		return false
+		return nil
 	}
 	isWhole := eachView(text, func(code *ast.FencedCodeBlock, _ []byte) {
 		if lines := code.Lines(); lines.Len() > 0 {
-			touches = touches || from < lines.At(lines.Len()-1).Stop && to > lines.At(0).Start
+			all = append(all, Range{lines.At(0).Start, lines.At(lines.Len() - 1).Stop})
 		}
 	})
-	return touches || !isWhole
+	if !isWhole {
+		return []Range{{0, len(text)}}
+	}
+	return all
+}
+
+// TouchesView reports whether the bytes [from:to] of a text touch the settings of a view.
+func TouchesView(text string, from, to int) bool {
+	return slices.ContainsFunc(ViewSettings(text), func(r Range) bool { return from < r.To && to > r.From })
 }
 
 // EditViews changes the settings of each view. An edit that adds or removes a line is ignored.

@@ -1045,7 +1045,7 @@ components:
     ShowWithheld:
       name: Show-Withheld
       in: header
-      description: Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+      description: Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
       schema: { type: boolean }
     IdempotencyKey:
       name: Idempotency-Key
@@ -1737,6 +1737,11 @@ components:
               baseChecksum:
                 type: string
                 description: In a version's first edit, the `Text-Checksum` of the text before. Old edits have none.
+              withheld:
+                type: object
+                description: If the edit has changed text that public links leave out, where that text was before.
+                required: [from, to]
+                properties: { from: { type: integer }, to: { type: integer } }
       x-go-type: edit.Version
       x-go-type-import: { path: noteworks.dev/services/api/edit }
     Thread:

@@ -139,8 +139,7 @@ func TestAPropertyThatIsDeletedWhileItIsRenamedKeepsItsNewName(t *testing.T) {
 
 	deletion := map[string]any{"key": "k", "change": edit.Replace(len(n.Body), 4, 17, "")}
 	typed := map[string]any{"version": 1, "key": "k", "change": deletion["change"]}
-	asTheApp := []header{seenVersion(1), w.typedAgo(time.Minute)}
-	ann.do("POST", notes+"/"+n.Id+"/changes", typed, asTheApp...).Problem(http.StatusConflict, "edit-late")
+	ann.do("POST", notes+"/"+n.Id+"/changes", typed, seenVersion(1)).Problem(http.StatusConflict, "edit-late")
 	late := map[string]any{"version": 1, "base": n.Body, "edits": []any{deletion}}
 	ann.do("POST", notes+"/"+n.Id+"/changes/merge", late).Want(http.StatusOK)
 	if got := ann.reads(n.Id).Body; got != "---\nPhase: Open\nClient: A\n---\n" {

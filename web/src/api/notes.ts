@@ -47,7 +47,7 @@ export type TaskDays = Pick<NonNullable<ListTasksData['query']>, 'dueFrom' | 'du
 
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
-const agreement = (showWithheld = false) => ({ 'Show-Withheld': String(showWithheld) })
+const agreement = (showWithheld = false): Record<string, string> => (showWithheld ? { 'Show-Withheld': 'true' } : {})
 
 /** What an edit was made from, and when. */
 export interface Origin {

@@ -160,3 +160,11 @@ func refuseOddRequests(c *gin.Context) {
 		private(c)
 	}
 }
+
+// valueOf returns the zero value for a field that was not given.
+func valueOf[T any](field *T) (value T) {
+	if field != nil {
+		value = *field
+	}
+	return value
+}

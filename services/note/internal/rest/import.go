@@ -60,14 +60,6 @@ func withExtras(params note.CreateParams, extras *noterest.NoteExtras) imports.N
 	}
 }
 
-// valueOf returns the zero value for a field that was not given.
-func valueOf[T any](field *T) (value T) {
-	if field != nil {
-		value = *field
-	}
-	return value
-}
-
 // ListDeletedImports is GET /api/v1/import/deleted.
 func (a *API) ListDeletedImports(ctx context.Context, _ noterest.ListDeletedImportsRequestObject) (noterest.ListDeletedImportsResponseObject, error) {
 	_, ctx, actor := incoming(ctx)

@@ -140,7 +140,7 @@ func (a *API) GetNote(ctx context.Context, r noterest.GetNoteRequestObject) (not
 		return nil, err
 	}
 	want := note.ToRead
-	if isTrue(r.Params.Trashed) {
+	if valueOf(r.Params.Trashed) {
 		want = note.ToReadTrashed
 	}
 	n, err := a.Notes.Read(ctx, actor, id, want)
@@ -204,7 +204,7 @@ func (a *API) DeleteNote(ctx context.Context, r noterest.DeleteNoteRequestObject
 	if err != nil {
 		return nil, err
 	}
-	if isTrue(r.Params.Permanently) {
+	if valueOf(r.Params.Permanently) {
 		err = a.Trash.Destroy(ctx, actor, id, version)
 	} else {
 		err = a.Trash.Put(ctx, actor, id, version)
@@ -263,7 +263,7 @@ func (a *API) mark(ctx context.Context, id string, set func(context.Context, not
 // ListTags is GET /api/v1/tags.
 func (a *API) ListTags(ctx context.Context, r noterest.ListTagsRequestObject) (noterest.ListTagsResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	tags, err := listing.Tags(ctx, a.Search.DB, actor, isTrue(r.Params.Quick))
+	tags, err := listing.Tags(ctx, a.Search.DB, actor, valueOf(r.Params.Quick))
 	if err != nil {
 		return nil, err
 	}
@@ -278,8 +278,6 @@ func (a *API) ListTags(ctx context.Context, r noterest.ListTagsRequestObject) (n
 	})
 	return answer, nil
 }
-
-func isTrue(b *bool) bool { return b != nil && *b }
 
 // checkVersion rejects impossible versions before they reach the database. A version has only one
 // valid spelling, like every id in a path.

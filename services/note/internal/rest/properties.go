@@ -34,11 +34,11 @@ func (a *API) SetProperty(
 		return nil, err
 	}
 	renames := r.Body.NewName != nil && *r.Body.NewName != ""
-	if renames && r.Body.Value == nil && !isTrue(r.Body.Remove) {
+	if renames && r.Body.Value == nil && !valueOf(r.Body.Remove) {
 		present, err := a.Properties.Rename(ctx, actor, id, r.Body.Name, *r.Body.NewName)
 		return noterest.SetProperty200JSONResponse{Version: present.Version, Properties: present.Values}, err
 	}
-	if renames || (r.Body.Value != nil) == isTrue(r.Body.Remove) {
+	if renames || (r.Body.Value != nil) == valueOf(r.Body.Remove) {
 		return nil, errs.Invalid("invalid-value", "Give one of value, remove and newName.").WithField("value")
 	}
 	c := property.Change{Name: r.Body.Name}
@@ -90,7 +90,7 @@ func (a *API) ListPropertyOffers(
 			return nil, err
 		}
 	}
-	offers, err := a.Properties.Offers(ctx, actor, parent, isTrue(r.Params.Unrestricted))
+	offers, err := a.Properties.Offers(ctx, actor, parent, valueOf(r.Params.Unrestricted))
 	items := each(offers, func(o property.Offer) noterest.PropertyOffer {
 		return noterest.PropertyOffer{Name: o.Name, List: o.IsList, Values: o.Values}
 	})

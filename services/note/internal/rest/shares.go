@@ -19,7 +19,7 @@ func (a *API) ListShares(ctx context.Context, r noterest.ListSharesRequestObject
 	if err != nil {
 		return nil, err
 	}
-	q, l := share.Query{Own: isTrue(r.Params.Own)}, param.List{Name: "shares", Actor: actor, Of: []string{r.Id}}
+	q, l := share.Query{Own: valueOf(r.Params.Own)}, param.List{Name: "shares", Actor: actor, Of: []string{r.Id}}
 	if r.Params.Q != nil {
 		q.Name = *r.Params.Q
 	}

@@ -27,7 +27,7 @@ func (a *API) MoveNote(ctx context.Context, r noterest.MoveNoteRequestObject) (n
 		return nil, err
 	}
 	var answer noterest.MoveNote200JSONResponseBody
-	if isTrue(r.Params.Preview) {
+	if valueOf(r.Params.Preview) {
 		p, failed := a.Trees.Preview(ctx, actor, id, to)
 		err = cmp.Or(failed, answer.FromMovePreview(previewJSON(actor, p)))
 	} else {
@@ -107,14 +107,14 @@ func (a *API) GetPublic(ctx context.Context, r noterest.GetPublicRequestObject) 
 	if err != nil {
 		return nil, err
 	}
-	if isTrue(r.Params.Below) {
+	if valueOf(r.Params.Below) {
 		below, err := a.Trees.PublishesBelow(ctx, actor, id)
 		if err != nil {
 			return nil, err
 		}
 		response.Below = &below
 	}
-	if isTrue(r.Params.Withheld) {
+	if valueOf(r.Params.Withheld) {
 		withheld, err := a.Pages.Withheld(ctx, actor, id)
 		if err != nil {
 			return nil, err
@@ -131,7 +131,7 @@ func (a *API) DuplicateNote(ctx context.Context, r noterest.DuplicateNoteRequest
 	if err != nil {
 		return nil, err
 	}
-	how := typing.Copy{Title: r.Body.Title, Below: isTrue(r.Body.Below)}
+	how := typing.Copy{Title: r.Body.Title, Below: valueOf(r.Body.Below)}
 	if how.ID, err = newNoteID(r.Body.Id); err != nil {
 		return nil, err
 	}

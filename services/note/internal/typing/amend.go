@@ -89,15 +89,16 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	if len(l.Body) > note.MaxBody {
 		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
 	}
-	if !actor.MayShowWithheld && withheld.Shown(l.before.body, l.Body) {
-		return happened, withheld.ErrWouldShow
+	span, err := withheld.Check(l.before.body, l.Body, actor.MayShowWithheld)
+	if err != nil {
+		return happened, err
 	}
 	happened = change.Changed{Body: &l.Body, Before: l.before.body, Roles: map[note.PersonID]note.Role{}}
 	author, nothing := string(actor.Person), edit.Replace(a.Change.Len(), 0, 0, "")
 	for _, key := range a.Includes {
 		happened.Edits = append(happened.Edits, edit.Edit{Key: key, ActorID: author, Change: nothing})
 	}
-	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant}
+	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant, Withheld: span}
 	happened.Edits = append(happened.Edits, own)
 	happened.Edits[0].BaseChecksum = edit.Checksum(l.before.body)
 	for _, person := range mention.Candidates(a.Change.Inserted() + frontmatter.Find(l.Body).Text) {

@@ -86,13 +86,14 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access), e.Previous.Check(&got.Access)); err != nil {
 			return err
 		}
-		if e.Body != nil && !actor.MayShowWithheld && withheld.Shown(got.Body, *e.Body) {
-			return withheld.ErrWouldShow
+		span, err := withheld.Check(got.Body, *cmp.Or(e.Body, &got.Body), actor.MayShowWithheld)
+		if err != nil {
+			return err
 		}
 		if e.Restored {
 			got.origin.source = id
 		}
-		return p.add(actor, got, got.apply(e, q.db.Now()))
+		return p.add(actor, got, got.apply(e, span, q.db.Now()))
 	}}
 	if e.Body != nil {
 		one.size = len(*e.Body)
@@ -105,14 +106,16 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 }
 
 // apply applies a clean edit and returns the changed values; nil if there are none.
-func (a *locked) apply(e note.Edit, now time.Time) change.Event {
+func (a *locked) apply(e note.Edit, inWithheld *edit.Span, now time.Time) change.Event {
 	c := change.Changed{Before: a.Body, Roles: a.roles}
 	if e.Title != nil && *e.Title != a.Title {
 		a.Title, c.Title = *e.Title, e.Title
 	}
 	if e.Body != nil && *e.Body != a.Body {
 		if between := edit.Between(a.Body, *e.Body); !between.Empty() {
-			c.Edits = []edit.Edit{{ActorID: string(a.Viewer), Change: between, BaseChecksum: edit.Checksum(a.Body)}}
+			c.Edits = []edit.Edit{{
+				ActorID: string(a.Viewer), Change: between, BaseChecksum: edit.Checksum(a.Body), Withheld: inWithheld,
+			}}
 		}
 		a.Body, c.Body = *e.Body, e.Body
 	}

@@ -15,16 +15,14 @@ import (
 // ErrWouldShow refuses such an edit, unless the actor has MayShowWithheld.
 var ErrWouldShow = errs.Conflict("shows-withheld",
 	"Visitors of this public note would see text that they do not get now: properties, or the settings of a view. "+
-		"Keep the lines around that text. To publish it, edit the note in the app. "+
+		"Keep the lines around that text. To publish it, edit the note in the app, and reload it if it does not ask. "+
 		"A request to the API can have the header Show-Withheld: true.")
 
 // Shown reports whether a line has left the withheld part of a text, and has appeared in the public one. It needs no
 // positions, because an edit may replace the whole text.
 func Shown(before, after string) bool {
-	if markdown.MayHaveView(before) && isInProse(before, after) { // most keystrokes need no parser
-		return false
-	}
-	return shownByMerge(before, before, after)
+	_, err := Check(before, after, false)
+	return err != nil
 }
 
 // ShownUnseen reports whether a merge shows text that its author has not seen become public, when they turned base

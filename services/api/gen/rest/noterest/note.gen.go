@@ -1285,7 +1285,7 @@ type UpdateNoteParams struct {
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
 
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
@@ -1302,7 +1302,7 @@ type ListChangesParams struct {
 
 // ChangeTextParams defines parameters for ChangeText.
 type ChangeTextParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 
 	// Prefer `return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket.
@@ -1323,7 +1323,7 @@ type MergeTextParams struct {
 	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
 	TypedAt *TypedAt `json:"Typed-At,omitempty"`
 
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
@@ -1382,7 +1382,7 @@ type RestoreRevisionParams struct {
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
 
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 
@@ -1424,7 +1424,7 @@ type ListSharesParams struct {
 
 // AcceptSuggestionParams defines parameters for AcceptSuggestion.
 type AcceptSuggestionParams struct {
-	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 }
 

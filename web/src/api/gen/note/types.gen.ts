@@ -917,6 +917,13 @@ export type TextVersion = {
          * In a version's first edit, the `Text-Checksum` of the text before. Old edits have none.
          */
         baseChecksum?: string;
+        /**
+         * If the edit has changed text that public links leave out, where that text was before.
+         */
+        withheld?: {
+            from: number;
+            to: number;
+        };
     }>;
 };
 
@@ -1137,7 +1144,7 @@ export type Version = number;
 export type IfMatch = string;
 
 /**
- * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+ * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
  */
 export type ShowWithheld = boolean;
 
@@ -1365,7 +1372,7 @@ export type UpdateNoteData = {
          */
         'If-Match'?: string;
         /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
          */
         'Show-Withheld'?: boolean;
     };
@@ -2093,7 +2100,7 @@ export type RestoreRevisionData = {
          */
         'If-Match'?: string;
         /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
          */
         'Show-Withheld'?: boolean;
     };
@@ -2170,7 +2177,7 @@ export type ChangeTextData = {
     body: NewEdit;
     headers?: {
         /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
          */
         'Show-Withheld'?: boolean;
         /**
@@ -2223,7 +2230,7 @@ export type MergeTextData = {
          */
         'Typed-At'?: number;
         /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
          */
         'Show-Withheld'?: boolean;
     };
@@ -2394,7 +2401,7 @@ export type AcceptSuggestionData = {
     body?: never;
     headers?: {
         /**
-         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`. For typing with a sign-in, the default is true.
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
          */
         'Show-Withheld'?: boolean;
     };

@@ -3,7 +3,7 @@ import { type ChangeDesc, type EditorState, type Text, Transaction } from '@code
 import type { EditorView } from '@codemirror/view'
 import { findViews } from '@/lib/markdown/view'
 import type { Range } from '@/lib/markdown/withheld'
-import { isWithheldWith, withheldParts } from '../marks/withheld'
+import { isWithheld, isWithheldWith, withheldParts } from '../marks/withheld'
 
 const viewsOfText = new WeakMap<Text, Range[]>()
 
@@ -47,7 +47,7 @@ function keptOf({ from, to }: Range, changes: ChangeDesc): Range[] {
 
 interface GuardOptions {
   mayBePublic(): boolean
-  /** The cursor is at withheld text, so `mayBePublic` may soon be asked. */
+  /** The cursor is in a withheld section, whose end by a second Enter only the page can notice. */
   prepare(): void
   /** Without words, it is about those that the person will type. */
   ask(words: string): void
@@ -64,10 +64,10 @@ export class WithheldGuard {
     if (tr.annotation(Transaction.remote)) return true
     const { startState: state } = tr
     const head = (tr.docChanged ? state.selection : tr.newSelection).main.from
-    if (hiddenParts(state).some(({ to }) => head <= to)) this.options.prepare()
-    if (!tr.docChanged) return true
+    if (isWithheld(state, head)) this.options.prepare()
+    if (!tr.docChanged || !this.options.mayBePublic()) return true
     const words = publishedBy(tr)
-    if (!(words || endsSection(tr)) || !this.options.mayBePublic()) return true
+    if (!words && !endsSection(tr)) return true
     const isAgreed = words === this.agreedWords
     this.agreedWords = undefined
     if (isAgreed) return true
