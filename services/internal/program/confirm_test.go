@@ -24,7 +24,9 @@ func TestAPostThatOnlyReadsDoesNotWaitForAReplica(t *testing.T) {
 
 	results := make(chan error, 1)
 	reads := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		results <- db.InWorkspace(r.Context(), uuid.NewString(), func(tx *gorm.DB) error { return tx.Exec("select").Error })
+		results <- db.InWorkspace(r.Context(), uuid.NewString(), func(tx *gorm.DB) error {
+			return tx.Exec("select").Error
+		})
 	})
 	post := func(ctx context.Context, path string) {
 		r := httptest.NewRequestWithContext(ctx, http.MethodPost, path, nil)
