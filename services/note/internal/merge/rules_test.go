@@ -315,3 +315,19 @@ func TestNumbersAndLabelsKeepTheirMeaning(t *testing.T) {
 		},
 	})
 }
+
+func TestANewWordLikeAnAbbreviationDoesNotDoubleTheNextSentence(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{
+			"the next one goes on",
+			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come early. ok",
+			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come early. ok→ etc. Come early.}",
+		},
+		{
+			"the next one is changed",
+			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come at noon.",
+			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come at noon→ etc. Come early}.",
+		},
+	})
+}

@@ -37,17 +37,28 @@ const anyTime = "00:00"
 
 // parseSentences divides a paragraph at Unicode's sentence boundaries, but only at those that are beyond doubt.
 // A line break counts as a space.
-func parseSentences(text string) *node { return parseLabelled(text, nil) }
+func parseSentences(text string) *node { return parseLabelled(text, nil, nil) }
 
 // sentenceParser returns a parseSentences that also divides before each line with a label that all
-// three texts have.
+// three texts have, and before each sentence of the base. Otherwise a new word that looks like an abbreviation would
+// join two sentences, and a change of the second one would double it.
 func sentenceParser(t texts) parser {
 	common := labelsIn(t[base])
 	for _, s := range changed() {
 		own := labelsIn(t[s])
 		maps.DeleteFunc(common, func(label string, _ bool) bool { return !own[label] })
 	}
-	return func(text string) *node { return parseLabelled(text, common) }
+	known := map[string]bool{}
+	for _, sentence := range parseLabelled(t[base], common, nil).children {
+		known[firstSegment(plainText(sentence.text, nil))] = true
+	}
+	return func(text string) *node { return parseLabelled(text, common, known) }
+}
+
+func firstSegment(plain string) string {
+	segments := sentences.FromString(plain)
+	segments.Next()
+	return strings.TrimSpace(segments.Value())
 }
 
 func labelsIn(text string) map[string]bool {
@@ -89,7 +100,8 @@ func plainText(text string, labels map[string]bool) string {
 	return string(plain)
 }
 
-func parseLabelled(text string, labels map[string]bool) *node {
+// parseLabelled also divides before the known segments.
+func parseLabelled(text string, labels, known map[string]bool) *node {
 	b := newBuilder(text)
 	plain := plainText(text, labels)
 	plain = footnoteAfterStop.ReplaceAllStringFunc(plain, func(s string) string {
@@ -103,7 +115,8 @@ func parseLabelled(text string, labels map[string]bool) *node {
 			spans = spans[1:]
 		}
 		inSpan := len(spans) > 0 && spans[0][0] < end
-		if end < len(text) && (inSpan || !endsSentence(segments.Value(), plain[end:])) {
+		isKnown := len(known) > 0 && strings.HasSuffix(segments.Value(), " ") && known[firstSegment(plain[end:])]
+		if end < len(text) && (inSpan || !isKnown && !endsSentence(segments.Value(), plain[end:])) {
 			continue
 		}
 		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {
