@@ -29,12 +29,17 @@ export function threadOf({ on, suggests, resolved, said }: Discussion): Imported
     const suggested = !index && typeof suggests === 'string' ? `→ “${markdownOfText(suggests)}” ` : ''
     return pieces(`**${markdownOfText(by)}** (${at.slice(0, 10)}): ${suggested}${text}`)
   })
-  return { quote: on, resolved, comments }
+  return { quote: on && asText(on), resolved, comments }
 }
+
+/** The server would refuse the whole note for a NUL or half a character. */
+const asText = (text: string) => text.replace(/[\0\p{Cs}]/gu, '\ufffd')
 
 /** With its author's name, a comment may be too long for one. */
 function pieces(comment: string): string[] {
-  return comment.match(new RegExp(`[^]{1,${maxComment}}`, 'gu'))!.filter((piece) => piece.trim())
+  return asText(comment)
+    .match(new RegExp(`[^]{1,${maxComment}}`, 'gu'))!
+    .filter((piece) => piece.trim())
 }
 
 /** A note with the threads that fit, and the notes below it that have the others. */

@@ -59,6 +59,12 @@ it('the one request that creates a note brings its pin and its comments', async 
   expect(workspace.note('Plan')!.extras).toMatchObject({ pinned: true, threads })
 })
 
+it('a comment that is no valid text does not keep its note out', async () => {
+  const workspace = new Workspace()
+  await workspace.imports({ 'Plan.md': exported.replace('Which?', String.raw`Which\0?`) })
+  expect(workspace.note('Plan')!.extras!.threads![0]!.comments).toEqual(['**Ann** (2026-01-02): Which\ufffd?'])
+})
+
 it('a server that cannot save comments with their note ends the import', async () => {
   const plan = await planFor({ sources: [source('Plan.md', exported)], problems: [] }, {}, () => undefined)
   const steps = await placeNotes(plan, await Existing.read(new Workspace().send, 'ann'), {})
