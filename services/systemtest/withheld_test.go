@@ -69,16 +69,20 @@ func TestAnEditThatHasMissedAnotherIsNotTornIntoThePublicText(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)
 	const block, view = "---\nPay: 5\n---\n", "```base\nfilters: x\n```\n"
+	paying := func(pay string) string { return strings.Replace(block, "5", pay, 1) }
+	filtering := func(by string) string { return strings.Replace(view, "x", by, 1) }
 	for name, c := range map[string]struct {
 		base, saved, typed string
 		isRefused          bool
 	}{
-		"the properties are deleted":   {block, "", "---\nPay: 5 " + marker + "\n---\n", true},
-		"a view is deleted":            {"🙂\n" + view, "🙂\n", "🙂\n" + strings.Replace(view, "x", "x"+marker, 1), true},
-		"a view comes behind a word":   {"", "Hi ", strings.Replace(view, "x", marker, 1), true},
-		"properties come below a line": {"", "Hi\n", "---\nPay: " + marker + "\n---\n", true},
-		"both change a value":          {block, "---\nPay: 50\n---\n", "---\nPay: 5" + marker + "\n---\n", false},
-		"one types below the other":    {block, "---\nPay: 6\n---\n", block + "More ", false},
+		"the properties are deleted":   {block, "", paying("5 " + marker), true},
+		"what gets a value is deleted": {block, paying("5 " + marker), "", true},
+		"an open section is deleted":   {"---\nPay: 5\n\n", "\n", "---\nPay: 5\nMore: " + marker + "\n\n", true},
+		"a view is deleted":            {"🙂\n" + view, "🙂\n", "🙂\n" + filtering("x"+marker), true},
+		"a view comes behind a word":   {"", "Hi ", filtering(marker), true},
+		"properties come below a line": {"", "Hi\n", paying(marker), true},
+		"both change a value":          {block, paying("50"), paying("5" + marker), false},
+		"both change a view":           {view, filtering("y"), filtering(marker), false},
 	} {
 		id := a.writes("", "Page", c.base+publicText)
 		site := a.publishes(id)
@@ -96,6 +100,24 @@ func TestAnEditThatHasMissedAnotherIsNotTornIntoThePublicText(t *testing.T) {
 		}
 		if got := a.visit(site, id); strings.Contains(got, marker) {
 			t.Errorf("%s: a visitor gets\n%.3000s", name, got)
+		}
+	}
+}
+
+func TestTypingInTheProseMergesWithChangesOfWithheldText(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	const base = "---\nPay: 5\n---\nText\n```base\nfilters: x\n```\n"
+	saved := strings.NewReplacer("5", "6", ": x", ": y").Replace(base)
+	for _, header := range []http.Header{nil, {"Seen-Version": {"1"}}} {
+		id := a.writes("", "Page", base)
+		a.publishes(id)
+		a.replaces(id, saved)
+		at := strings.Index(base, "Text")
+		typed := args{"version": 1, "key": "k", "change": textedit.Replace(len(base), at, at, "More ")}
+		_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes"), header, typed, nil)
+		if got := a.note(a.ann, id).Body; got != strings.Replace(saved, "Text", "More Text", 1) {
+			t.Errorf("with %v, the text is %q: %v", header, got, err)
 		}
 	}
 }

@@ -27,8 +27,8 @@ type Edit struct {
 	Assistant bool `json:"assistant,omitempty"`
 	// BaseChecksum is the Checksum of the text before. Only the first edit of a version has it.
 	BaseChecksum string `json:"baseChecksum,omitempty"`
-	// Withheld is set if the edit has changed text that public links leave out. It is where that text was before.
-	Withheld *Span `json:"withheld,omitempty"`
+	// Withheld has the parts of the text before that public links leave out, and that the edit has changed.
+	Withheld []Span `json:"withheld,omitempty"`
 }
 
 // Span is the units [From:To] of a text.

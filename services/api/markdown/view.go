@@ -41,7 +41,7 @@ func isView(code *ast.FencedCodeBlock, source []byte) bool {
 type Range struct{ From, To int }
 
 // ViewSettings returns where the settings of a text's views are. In a text that is beyond the parser's limits, they
-// may be anywhere.
+// may be anywhere from the first one on.
 func ViewSettings(text string) (all []Range) {
 	if !MayHaveView(text) {
 		return nil
@@ -52,7 +52,7 @@ func ViewSettings(text string) (all []Range) {
 		}
 	})
 	if !isWhole {
-		return []Range{{0, len(text)}}
+		return []Range{{viewFence.FindStringIndex(text)[0], len(text)}}
 	}
 	return all
 }

@@ -1738,10 +1738,12 @@ components:
                 type: string
                 description: In a version's first edit, the `Text-Checksum` of the text before. Old edits have none.
               withheld:
-                type: object
-                description: If the edit has changed text that public links leave out, where that text was before.
-                required: [from, to]
-                properties: { from: { type: integer }, to: { type: integer } }
+                type: array
+                description: The parts of the text before that public links leave out, and that the edit has changed.
+                items:
+                  type: object
+                  required: [from, to]
+                  properties: { from: { type: integer }, to: { type: integer } }
       x-go-type: edit.Version
       x-go-type-import: { path: noteworks.dev/services/api/edit }
     Thread:

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"

@@ -89,7 +89,7 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	if len(l.Body) > note.MaxBody {
 		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
 	}
-	span, err := withheld.Check(l.before.body, l.Body, actor.MayShowWithheld)
+	spans, err := withheld.Check(l.before.body, l.Body, actor.MayShowWithheld)
 	if err != nil {
 		return happened, err
 	}
@@ -98,7 +98,7 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	for _, key := range a.Includes {
 		happened.Edits = append(happened.Edits, edit.Edit{Key: key, ActorID: author, Change: nothing})
 	}
-	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant, Withheld: span}
+	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant, Withheld: spans}
 	happened.Edits = append(happened.Edits, own)
 	happened.Edits[0].BaseChecksum = edit.Checksum(l.before.body)
 	for _, person := range mention.Candidates(a.Change.Inserted() + frontmatter.Find(l.Body).Text) {

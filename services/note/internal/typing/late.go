@@ -41,28 +41,25 @@ func (m *merger) isLate(t typed, unseen history.Versions) bool {
 	})
 }
 
-// checkWithheld is withheld.Check for a typed edit. Merged by characters, an edit of withheld text and another one
-// could tear a line, or publish it. So the second is late at any age, or is refused if its client cannot handle that.
-func (m *merger) checkWithheld(t typed, result mapped, unseen history.Versions) (*edit.Span, error) {
-	span, err := withheld.Check(m.Note.Body, result.body, t.MayShowWithheld)
+// checkWithheld is withheld.CheckTyped for an edit that may have missed others; change and body are t after those.
+// Merged by characters, an edit of withheld text could tear a line, or publish it. So it is late at any age, or is
+// refused if its client cannot handle that.
+func (m *merger) checkWithheld(t typed, change edit.Change, body string, unseen history.Versions) ([]edit.Span, error) {
+	spans, err := withheld.CheckTyped(m.Note.Body, change, body, t.MayShowWithheld)
 	if len(unseen) == 0 {
-		return span, err
+		return spans, err
 	}
-	adds := withheld.Adds(t.Change)
-	if t.Seen != 0 && (span != nil || adds || slices.ContainsFunc(unseen, changesWithheld)) {
+	wasWithheld, adds := withheld.InsertsWhereItWas(change, unseen), withheld.Adds(t.Change)
+	if t.Seen != 0 && (err != nil || len(spans) > 0 || wasWithheld || adds) {
 		return nil, errLate
 	}
-	if !t.MayShowWithheld && (result.wasWithheld || adds) {
-		inPublic, inWithheld := withheld.Differences(m.Note.Body, result.body)
-		if inPublic && (result.wasWithheld || !inWithheld) {
+	if !t.MayShowWithheld && (wasWithheld || adds) {
+		inPublic, inWithheld := withheld.Differences(m.Note.Body, body)
+		if inPublic && (wasWithheld || !inWithheld) {
 			return nil, withheld.ErrWouldShow
 		}
 	}
-	return span, err
-}
-
-func changesWithheld(v edit.Version) bool {
-	return slices.ContainsFunc(v.Edits, func(e edit.Edit) bool { return e.Withheld != nil })
+	return spans, err
 }
 
 func changesText(v edit.Version) bool {

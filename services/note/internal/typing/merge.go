@@ -15,7 +15,6 @@ import (
 	"noteworks.dev/services/note/internal/collision"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/withheld"
 )
 
 // typed is an edit with its author and the time of its arrival.
@@ -81,15 +80,14 @@ func (m *merger) Add(t typed) error {
 	if m.isLate(t, unseen) {
 		return errLate
 	}
-	mapped, err := m.merge(t.Key, t.Change, missed)
+	change, body, err := m.merge(t.Key, t.Change, missed)
 	if err != nil {
 		return err
 	}
-	span, err := m.checkWithheld(t, mapped, unseen)
+	spans, err := m.checkWithheld(t, change, body, unseen)
 	if err != nil {
 		return err
 	}
-	change, body := mapped.change, mapped.body
 	if err := m.Remaining.Check(note.Usage{Bytes: int64(len(body) - len(m.body))}); err != nil {
 		return err
 	}
@@ -102,7 +100,7 @@ func (m *merger) Add(t typed) error {
 	met := collision.Edit{Change: change, After: body, Earlier: m.earlier(t)}
 	m.Note.Body = body
 	m.deleted += change.Deleted()
-	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change, Withheld: span})
+	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change, Withheld: spans})
 	if len(met.Earlier) > 0 {
 		m.mend(t.By, met)
 	}
@@ -142,33 +140,24 @@ func (m *merger) mend(by note.PersonID, last collision.Edit) {
 // at the same place, it comes first; otherwise the letters of two people would alternate.
 const continuing = "continue-"
 
-// mapped is a change after all edits that its author did not know.
-type mapped struct {
-	change edit.Change
-	// body is the text after it.
-	body string
-	// wasWithheld means that it inserts into withheld text that one of those edits has changed.
-	wasWithheld bool
-}
-
-// merge maps a change over the edits that it has missed.
-func (m *merger) merge(key string, change edit.Change, missed history.Versions) (result mapped, err error) {
+// merge returns the change after all edits that it does not know, and the text after it.
+func (m *merger) merge(key string, change edit.Change, missed history.Versions) (edit.Change, string, error) {
+	var err error
 	for _, edits := range append(missed[:len(missed):len(missed)], m.made()) {
 		for _, e := range edits.Edits {
-			result.wasWithheld = result.wasWithheld || withheld.InsertsInto(change, e.Withheld)
 			if change, err = change.Map(e.Change, strings.HasPrefix(key, continuing)); err != nil {
-				return result, invalidChange(err)
+				return change, "", invalidChange(err)
 			}
 		}
 	}
-	result.change = change
-	if result.body, err = change.Apply(m.Note.Body); err != nil {
-		return result, invalidChange(err)
+	body, err := change.Apply(m.Note.Body)
+	if err != nil {
+		return change, "", invalidChange(err)
 	}
-	if len(result.body) > note.MaxBody {
-		return result, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody).WithField("change")
+	if len(body) > note.MaxBody {
+		return change, "", errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody).WithField("change")
 	}
-	return result, nil
+	return change, body, nil
 }
 
 func invalidChange(err error) error {

@@ -86,14 +86,14 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access), e.Previous.Check(&got.Access)); err != nil {
 			return err
 		}
-		span, err := withheld.Check(got.Body, *cmp.Or(e.Body, &got.Body), actor.MayShowWithheld)
+		spans, err := withheld.Check(got.Body, *cmp.Or(e.Body, &got.Body), actor.MayShowWithheld)
 		if err != nil {
 			return err
 		}
 		if e.Restored {
 			got.origin.source = id
 		}
-		return p.add(actor, got, got.apply(e, span, q.db.Now()))
+		return p.add(actor, got, got.apply(e, spans, q.db.Now()))
 	}}
 	if e.Body != nil {
 		one.size = len(*e.Body)
@@ -106,7 +106,7 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 }
 
 // apply applies a clean edit and returns the changed values; nil if there are none.
-func (a *locked) apply(e note.Edit, inWithheld *edit.Span, now time.Time) change.Event {
+func (a *locked) apply(e note.Edit, inWithheld []edit.Span, now time.Time) change.Event {
 	c := change.Changed{Before: a.Body, Roles: a.roles}
 	if e.Title != nil && *e.Title != a.Title {
 		a.Title, c.Title = *e.Title, e.Title

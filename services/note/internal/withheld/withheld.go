@@ -53,30 +53,28 @@ func shownByMerge(own, saved, merged string) bool {
 		return false
 	}
 	lost, gained := surplus(hiddenBefore, hiddenAfter), surplus(publicAfter, publicBefore)
-	return hasSameLine(lost, gained) || hasSamePair(lostPairs(lost, hiddenAfter), gained)
-}
-
-// isInProse reports whether two texts differ only behind the first letter of one line, which is below the withheld
-// section, and has no sign that could begin or end a block.
-func isInProse(before, after string) bool {
-	same := 0
-	for same < min(len(before), len(after)) && before[same] == after[same] {
-		same++
-	}
-	start := strings.LastIndexAny(before[:same], "\r\n") + 1
-	was, wasBelow, _ := strings.Cut(before[start:], "\n")
-	is, isBelow, _ := strings.Cut(after[start:], "\n")
-	if wasBelow != isBelow || strings.ContainsAny(was+is, "`~<>$\r") {
-		return false
-	}
-	_, end := frontmatter.Withhold(before)
-	return start >= end && strings.ContainsFunc(before[start:same], unicode.IsLetter)
+	return hasSameLine(lost, gained) || hasEndOfPair(lost, gained) || hasSamePair(lostPairs(lost, hiddenAfter), gained)
 }
 
 func hasSameLine(lost, gained map[string]bool) bool {
 	for line := range lost {
 		if gained[line] && lettersOf(line) != "" {
 			return true
+		}
+	}
+	return false
+}
+
+// hasEndOfPair reports whether a line is the last words of one like "name: value".
+func hasEndOfPair(lost, gained map[string]bool) bool {
+	const most = 200 // words of a line
+	for line := range lost {
+		_, rest, isLeft := strings.Cut(line, ":")
+		for words := 0; isLeft && words < most; words++ {
+			if rest = strings.TrimSpace(rest); gained[rest] && lettersOf(rest) != "" {
+				return true
+			}
+			_, rest, isLeft = strings.Cut(rest, " ")
 		}
 	}
 	return false
@@ -153,9 +151,11 @@ func surplus(a, b string) map[string]bool {
 
 func isBreak(r rune) bool { return r == '\n' || r == '\r' }
 
+func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }
+
 func lettersOf(text string) string {
 	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsNumber(r) {
+		if isLetterOrDigit(r) {
 			return r
 		}
 		return -1

@@ -1,8 +1,11 @@
 package withheld_test
 
 import (
+	"errors"
+	"slices"
 	"testing"
 
+	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/note/internal/withheld"
 )
 
@@ -22,6 +25,8 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
 		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
 		"a view's first line is joined": {view, "```base filters: Client == \"Acme\"\n```\n", true},
+		"only the value is left":        {block, "5\n---\n", true},
+		"a line is cut":                 {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
 		"a name is used anew":           {block, "Pay: ask Ben", false},
 		"a tag becomes a heading":       {"---\ntags:\n  - Plan\n---\n", "# Plan", false},
 		"a list is joined":              {"---\nTo:\n  - Acme\n---\n", "--- To: - Acme ---", true},
@@ -36,6 +41,37 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 	} {
 		if got := withheld.Shown(c.before, c.after); got != c.isShown {
 			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestATypedEditShowsNoLetterOfAWithheldPart(t *testing.T) {
+	t.Parallel()
+	const text = "---\r\n🙂: 5 more\r\n---\r\nText\n```base\nlimit: 10\n```\n"
+	section, view := edit.Span{From: 0, To: 18}, edit.Span{From: 32, To: 42}
+	for name, c := range map[string]struct {
+		change    string
+		changed   []edit.Span
+		isRefused bool
+	}{
+		"all but a word of the section": {"[[10],4,[5],27]", nil, true},
+		"a view's fence and a name":     {"[24,[15],7]", nil, true},
+		"the whole section":             {"[[19],27]", []edit.Span{section}, false},
+		"a digit of a view":             {"[40,[1],5]", []edit.Span{view}, false},
+		"a letter of the prose":         {"[21,[1],24]", nil, false},
+		"a letter of each part":         {"[13,[1],26,[1],5]", []edit.Span{section, view}, false},
+	} {
+		change, err := edit.Parse([]byte(c.change))
+		if err != nil {
+			t.Fatal(err)
+		}
+		after, err := change.Apply(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		changed, err := withheld.CheckTyped(text, change, after, false)
+		if errors.Is(err, withheld.ErrWouldShow) != c.isRefused || !slices.Equal(changed, c.changed) {
+			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import type { Copy } from './copy'
 import { plain } from './draft'
 import { isAboutContent, lacksRoom, type Refusal } from './refusal'
 import type { Task } from './requests'
+import { typedAtOf } from './withheld'
 
 /** The part of the notes API that a session uses. */
 export interface Backend {
@@ -197,8 +198,9 @@ export class Sender {
     const { text, sync } = copy
     const edit = text.request()!
     this.hasMore = text.continuesAfter(edit.key)
+    const typedAt = typedAtOf(edit, text.saved, text.origin.typedAt)
     try {
-      const origin = { ...text.origin, showWithheld: this.showWithheld }
+      const origin = { ...text.origin, typedAt, showWithheld: this.showWithheld }
       const { versions } = await this.backend.type(this.id!, edit, origin)
       copy.markVerified(sync)
       copy.confirm(versions)

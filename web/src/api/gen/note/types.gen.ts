@@ -918,12 +918,12 @@ export type TextVersion = {
          */
         baseChecksum?: string;
         /**
-         * If the edit has changed text that public links leave out, where that text was before.
+         * The parts of the text before that public links leave out, and that the edit has changed.
          */
-        withheld?: {
+        withheld?: Array<{
             from: number;
             to: number;
-        };
+        }>;
     }>;
 };
 
