@@ -325,6 +325,11 @@ func TestANewWordLikeAnAbbreviationDoesNotDoubleTheNextSentence(t *testing.T) {
 			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come early. ok→ etc. Come early.}",
 		},
 		{
+			"a title that also begins a sentence",
+			"Dr. Lee came. Pay 100 to Prof. Dr. Kim.", "Dr. Lee came. Pay 900 to Prof. Dr. Kim.",
+			"Dr. Lee came. Pay 100 to Prof. Dr. Wu.", "Dr. Lee came. Pay {900 to Prof. Dr. Kim→100 to Prof. Dr. Wu}.",
+		},
+		{
 			"the next one is changed",
 			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come at noon.",
 			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come at noon→ etc. Come early}.",

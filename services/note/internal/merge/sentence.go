@@ -50,7 +50,7 @@ func sentenceParser(t texts) parser {
 	}
 	known := map[string]bool{}
 	for _, sentence := range parseLabelled(t[base], common, nil).children {
-		known[firstSegment(plainText(sentence.text, nil))] = true
+		known[plainText(sentence.text, nil)] = strings.Contains(sentence.text, " ") // one word may be an abbreviation
 	}
 	return func(text string) *node { return parseLabelled(text, common, known) }
 }
@@ -100,7 +100,7 @@ func plainText(text string, labels map[string]bool) string {
 	return string(plain)
 }
 
-// parseLabelled also divides before the known segments.
+// parseLabelled also divides before each of Unicode's segments that is a known sentence.
 func parseLabelled(text string, labels, known map[string]bool) *node {
 	b := newBuilder(text)
 	plain := plainText(text, labels)
