@@ -104,6 +104,21 @@ func TestAnEditThatHasMissedAnotherIsNotTornIntoThePublicText(t *testing.T) {
 	}
 }
 
+func TestALateChangeDoesNotPublishWhatItsAuthorHasUncovered(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	const base = "```base\nfilters: x\n```\n"
+	id := a.writes("", "Page", base)
+	a.publishes(id)
+	a.replaces(id, strings.Replace(base, "x", "y", 1))
+	edits := []args{{"key": "k", "change": textedit.Replace(len(base), 0, 0, "A")}}
+	late := args{"version": 1, "base": base, "edits": edits}
+	_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes/merge"), nil, late, nil)
+	if !strings.Contains(fmt.Sprint(err), "409 shows-withheld") {
+		t.Errorf("the merge is answered with %v", err)
+	}
+}
+
 func TestTypingInTheProseMergesWithChangesOfWithheldText(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)

@@ -74,6 +74,9 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 			return nil, err
 		}
 		base, _ := late.textAfter(done) // check has applied them
+		if err := checkOwn(actor, base, late.Edits[done:], text); err != nil {
+			return nil, err
+		}
 		merged, err := merge.Merge(ctx, base, text, n.Body)
 		if err != nil {
 			return nil, err
@@ -96,6 +99,22 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 	})
 	m.Access = n
 	return m, err
+}
+
+// checkOwn refuses edits that show withheld text of their base. The merge could add a public copy of it, also if the
+// saved text still withholds its own, or has none left.
+func checkOwn(actor note.Actor, base string, edits []edit.Edit, text string) (err error) {
+	if actor.MayShowWithheld {
+		return nil
+	}
+	all := edits[0].Change
+	for _, e := range edits[1:] {
+		if all, err = all.Compose(e.Change); err != nil {
+			return err
+		}
+	}
+	_, err = withheld.CheckTyped(base, all, text, false)
+	return err
 }
 
 // check returns the text after all edits.

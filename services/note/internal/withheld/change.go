@@ -17,7 +17,7 @@ const maxSpans = 8
 
 // Check returns the withheld parts of a text that an edit changes. Without mayShow, it returns ErrWouldShow if Shown.
 func Check(before, after string, mayShow bool) ([]edit.Span, error) {
-	changed, _ := changedParts(before, after)
+	changed := partsAround(before, after).changed
 	if len(changed) > 0 && !mayShow && shownByMerge(before, before, after) {
 		return nil, ErrWouldShow
 	}
@@ -26,36 +26,39 @@ func Check(before, after string, mayShow bool) ([]edit.Span, error) {
 
 // CheckTyped is Check for a typed change. Its positions are exact, so it may not show even one withheld letter.
 func CheckTyped(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
-	changed, present := changedParts(before, after)
-	if len(changed) == 0 || mayShow {
-		return spansOf(before, changed), nil
+	p := partsAround(before, after)
+	if len(p.changed) > 0 && !mayShow {
+		// The lines tell what the positions cannot: text that is deleted, and inserted elsewhere.
+		if uncovers(c, lettersIn(before, p.before), lettersIn(after, p.after)) || shownByMerge(before, before, after) {
+			return nil, ErrWouldShow
+		}
 	}
-	replaces := c.Deleted() > 0 && c.Inserted() != "" // so it may move text
-	if uncovers(c, lettersIn(before, changed), lettersIn(after, present)) ||
-		replaces && shownByMerge(before, before, after) {
-		return nil, ErrWouldShow
-	}
-	return spansOf(before, changed), nil
+	return spansOf(before, p.changed), nil
 }
 
-// changedParts returns the withheld parts of before that after does not have. If there are any, present has all
-// those of after.
-func changedParts(before, after string) (changed, present []markdown.Range) {
+// parts are the withheld parts before and after an edit. changed are those before it that are not there after it.
+type parts struct{ before, after, changed []markdown.Range }
+
+// partsAround may return no parts if none has changed.
+func partsAround(before, after string) (p parts) {
 	if before == after || markdown.MayHaveView(before) && isInProse(before, after) { // most keystrokes need no parser
-		return nil, nil
+		return p
 	}
-	if changed = partsOf(before); len(changed) == 0 {
-		return nil, nil
+	if p.before = partsOf(before); len(p.before) == 0 {
+		return p
 	}
-	present = partsOf(after)
+	p.after = partsOf(after)
 	left := map[string]int{}
-	for _, p := range present {
-		left[after[p.From:p.To]]++
+	for _, r := range p.after {
+		left[after[r.From:r.To]]++
 	}
-	return slices.DeleteFunc(changed, func(p markdown.Range) bool {
-		left[before[p.From:p.To]]--
-		return left[before[p.From:p.To]] >= 0
-	}), present
+	for _, r := range p.before {
+		text := before[r.From:r.To]
+		if left[text]--; left[text] < 0 {
+			p.changed = append(p.changed, r)
+		}
+	}
+	return p
 }
 
 // isInProse reports whether two texts differ only behind the first letter of one line, which is below the withheld
@@ -68,15 +71,19 @@ func isInProse(before, after string) bool {
 	start := strings.LastIndexAny(before[:same], "\r\n") + 1
 	was, wasBelow, _ := strings.Cut(before[start:], "\n")
 	is, isBelow, _ := strings.Cut(after[start:], "\n")
-	if wasBelow != isBelow || strings.ContainsAny(was+is, "`~<>$\r") {
-		return false
-	}
-	lastFence := max(0, strings.LastIndex(before[:start], "```"), strings.LastIndex(before[:start], "~~~"))
-	if markdown.MayHaveView(before[lastFence:start]) {
+	mayBeBlock := strings.ContainsAny(was+is, "`~<>$\r") || strings.Contains(was+is, "[^")
+	if wasBelow != isBelow || mayBeBlock || mayEndInView(before[:start]) {
 		return false
 	}
 	_, end := frontmatter.Withhold(before)
 	return start >= end && strings.ContainsFunc(before[start:same], unicode.IsLetter)
+}
+
+// mayEndInView reports whether the last fence of a text opens a view, or stands behind words, and so closes none.
+func mayEndInView(text string) bool {
+	fence := max(0, strings.LastIndex(text, "```"), strings.LastIndex(text, "~~~"))
+	beforeFence := text[strings.LastIndexAny(text[:fence], "\r\n")+1 : fence]
+	return markdown.MayHaveView(text[fence:]) || strings.ContainsFunc(beforeFence, unicode.IsLetter)
 }
 
 // partsOf returns the withheld sections as one part, and then the settings of views. What is inserted at the end of

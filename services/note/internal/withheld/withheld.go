@@ -65,13 +65,13 @@ func hasSameLine(lost, gained map[string]bool) bool {
 	return false
 }
 
-// hasEndOfPair reports whether a line is the last words of one like "name: value".
+// hasEndOfPair reports whether a line is the last words of one like "name: value". One letter is chance.
 func hasEndOfPair(lost, gained map[string]bool) bool {
 	const most = 200 // words of a line
 	for line := range lost {
 		_, rest, isLeft := strings.Cut(line, ":")
 		for words := 0; isLeft && words < most; words++ {
-			if rest = strings.TrimSpace(rest); gained[rest] && lettersOf(rest) != "" {
+			if rest = strings.TrimSpace(rest); gained[rest] && len(lettersOf(rest)) > 1 {
 				return true
 			}
 			_, rest, isLeft = strings.Cut(rest, " ")

@@ -3,6 +3,7 @@ package withheld_test
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"noteworks.dev/services/api/edit"
@@ -12,6 +13,7 @@ import (
 func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 	t.Parallel()
 	const block, view = "---\nPay: 5\n---\n", "```base\nfilters: Client == \"Acme\"\n```\n"
+	const indented = "    ```base\n    filters: x\n    ```\n"
 	for name, c := range map[string]struct {
 		before, after string
 		isShown       bool
@@ -25,7 +27,9 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
 		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
 		"a view's first line is joined": {view, "```base filters: Client == \"Acme\"\n```\n", true},
-		"only the value is left":        {block, "5\n---\n", true},
+		"only the value is left":        {"---\nPay: 50\n---\n", "50\n---\n", true},
+		"a footnote loses its view":     {"T[^a]\n\n[^a]: N\n\n" + indented, "T[^a]\n\n[^a] N\n\n" + indented, true},
+		"one letter replaces all":       {"---\nGrade: A\n---\n", "A", false},
 		"a line is cut":                 {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
 		"a name is used anew":           {block, "Pay: ask Ben", false},
 		"a tag becomes a heading":       {"---\ntags:\n  - Plan\n---\n", "# Plan", false},
@@ -71,6 +75,26 @@ func TestATypedEditShowsNoLetterOfAWithheldPart(t *testing.T) {
 		}
 		changed, err := withheld.CheckTyped(text, change, after, false)
 		if errors.Is(err, withheld.ErrWouldShow) != c.isRefused || !slices.Equal(changed, c.changed) {
+			t.Errorf("deleting %s changes %v: %v", name, changed, err)
+		}
+	}
+}
+
+func TestATypedEditIsCheckedAmongOtherParts(t *testing.T) {
+	t.Parallel()
+	const view = "```base\nfilters: x\n```\n"
+	for name, c := range map[string]struct {
+		before, deleted string
+		isRefused       bool
+	}{
+		"the only colon of the first section": {"---\na: x\n---\n---\nb: y\n---\n", ":", true},
+		"a letter of the first of two views":  {view + view, "e", true},
+		"a digit below a quoted fence":        {"````base\nname: '```'\nlimit: 10\n````\n", "1", false},
+	} {
+		at := strings.Index(c.before, c.deleted)
+		change, after := edit.Replace(len(c.before), at, at+1, ""), c.before[:at]+c.before[at+1:]
+		changed, err := withheld.CheckTyped(c.before, change, after, false)
+		if (err != nil) != c.isRefused || err == nil && len(changed) == 0 {
 			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
 	}
