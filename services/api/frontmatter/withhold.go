@@ -1,6 +1,7 @@
 package frontmatter
 
 import (
+	"iter"
 	"regexp"
 	"strings"
 	"unicode"
@@ -14,25 +15,37 @@ var likeKey = regexp.MustCompile(`.:(?:[\s\p{Zs}]|$)|.：|[\pL\pM"'*_]\pN*:(?:[^
 // section between lines of dashes that has a line like "name:". The last part that it removes ends at the
 // offset end.
 func Withhold(text string) (public string, end int) {
-	if contentStart(text) == 0 {
-		return text, 0
-	}
 	var prose strings.Builder
-	end = len(Find(text).Text)
-	lastFence := lastFenceIn(text)
-	for at := end; ; {
-		length, hasKey := leadingSection(text[at:], lastFence-at)
-		if length == 0 && at == end && end > 0 {
-			length, hasKey = attachedSection(text[at:]), true
+	for from, to := range Withheld(text) {
+		prose.WriteString(text[end:from])
+		end = to
+	}
+	return prose.String() + text[end:], end
+}
+
+// Withheld returns the offsets at which each part that Withhold removes begins and ends.
+func Withheld(text string) iter.Seq2[int, int] {
+	return func(yield func(from, to int) bool) {
+		if contentStart(text) == 0 {
+			return
 		}
-		if length == 0 {
-			return prose.String() + text[end:], end
+		end := len(Find(text).Text)
+		if end > 0 && !yield(0, end) {
+			return
 		}
-		if hasKey {
-			prose.WriteString(text[end:at])
-			end = at + length
+		lastFence := lastFenceIn(text)
+		for at := end; ; {
+			length, hasKey := leadingSection(text[at:], lastFence-at)
+			if length == 0 && at == end && end > 0 {
+				length, hasKey = attachedSection(text[at:]), true
+			}
+			if length == 0 || hasKey && !yield(at, at+length) {
+				return
+			}
+			if at += length; hasKey {
+				end = at
+			}
 		}
-		at += length
 	}
 }
 

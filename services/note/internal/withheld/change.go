@@ -86,19 +86,21 @@ func mayEndInView(text string) bool {
 	return markdown.MayHaveView(text[fence:]) || strings.ContainsFunc(beforeFence, unicode.IsLetter)
 }
 
-// partsOf returns the withheld sections as one part, and then the settings of views. What is inserted at the end of
-// a part is withheld, too, so a closing line's break is not in it.
+// partsOf returns the withheld sections, and then the settings of views. What is inserted at the end of a part is
+// withheld, too, so a closing line's break is not in it.
 func partsOf(text string) (all []markdown.Range) {
+	for from, to := range frontmatter.Withheld(text) {
+		if closed := strings.TrimRight(text[:to], " \t\r\n"); strings.HasSuffix(closed, "--") {
+			to = len(closed)
+		}
+		all = append(all, markdown.Range{From: from, To: to})
+	}
 	public, end := frontmatter.Withhold(text)
-	if closed := strings.TrimRight(text[:end], " \t\r\n"); strings.HasSuffix(closed, "--") {
-		end = len(closed)
-	}
-	if end > 0 {
-		all = append(all, markdown.Range{To: end})
-	}
 	removed := len(text) - len(public)
 	for _, view := range markdown.ViewSettings(public) {
-		all = append(all, markdown.Range{From: view.From + removed, To: view.To + removed})
+		if view.To+removed > end { // one between the sections has no settings, because those look like a key
+			all = append(all, markdown.Range{From: max(view.From+removed, end), To: view.To + removed})
+		}
 	}
 	return all
 }

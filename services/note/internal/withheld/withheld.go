@@ -28,7 +28,7 @@ func Shown(before, after string) bool {
 // ShownUnseen reports whether a merge shows text that its author has not seen become public, when they turned base
 // into own. They cannot have agreed to that.
 func ShownUnseen(base, own, saved, merged string) bool {
-	if shownByMerge(own, saved, merged) {
+	if shownByMerge(own, saved, merged) || copiedByMerge(own, saved, merged) {
 		return true
 	}
 	if !Shown(saved, merged) {
@@ -37,6 +37,17 @@ func ShownUnseen(base, own, saved, merged string) bool {
 	_, known := split(base)
 	_, present := split(saved)
 	return known != present || !Shown(base, own)
+}
+
+// copiedByMerge reports whether a merge shows a line that one side withholds, and neither shows.
+func copiedByMerge(own, saved, merged string) bool {
+	publicOwn, hiddenOwn := split(own)
+	publicSaved, hiddenSaved := split(saved)
+	if hiddenOwn == "" && hiddenSaved == "" {
+		return false
+	}
+	publicMerged, _ := split(merged)
+	return hasSameLine(surplus(hiddenOwn+"\n"+hiddenSaved, ""), surplus(publicMerged, publicOwn+"\n"+publicSaved))
 }
 
 // shownByMerge is Shown for what is withheld in an author's own text, which is merged into the saved one.

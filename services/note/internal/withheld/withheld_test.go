@@ -88,6 +88,7 @@ func TestATypedEditIsCheckedAmongOtherParts(t *testing.T) {
 		isRefused       bool
 	}{
 		"the only colon of the first section": {"---\na: x\n---\n---\nb: y\n---\n", ":", true},
+		"the blank that makes a key":          {"---\n1: `x\n---\n---\nb: y\n---\n", " ", true},
 		"a letter of the first of two views":  {view + view, "e", true},
 		"a digit below a quoted fence":        {"````base\nname: '```'\nlimit: 10\n````\n", "1", false},
 	} {
@@ -97,5 +98,13 @@ func TestATypedEditIsCheckedAmongOtherParts(t *testing.T) {
 		if (err != nil) != c.isRefused || err == nil && len(changed) == 0 {
 			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
+	}
+}
+
+func TestAMergeMayNotAddAPublicCopyOfAWithheldLine(t *testing.T) {
+	t.Parallel()
+	const base, own, saved = "---\nPay: 5\n---\nText", "---\nPay: 5\n\n\n---\nText", "---\nPay: 5\n---\nMore"
+	if !withheld.ShownUnseen(base, own, saved, saved+"\n\nPay: 5") {
+		t.Error("the copy counts as seen")
 	}
 }
