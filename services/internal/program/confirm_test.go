@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/google/uuid"
-	"gorm.io/gorm"
+	"gorm.io/gorm" //nolint:depguard // only a transaction shows whether it waits
 
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/telemetry"

@@ -73,16 +73,9 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		if m, err = earlier(tx, actor, id, late.Edits[:done], missed); err != nil || done == len(late.Edits) {
 			return nil, err
 		}
-		base, _ := late.textAfter(done) // check has applied them
-		if err := checkOwn(actor, base, late.Edits[done:], text); err != nil {
-			return nil, err
-		}
-		merged, err := merge.Merge(ctx, base, text, n.Body)
+		merged, err := late.merge(ctx, actor, done, text, n.Body)
 		if err != nil {
 			return nil, err
-		}
-		if withheld.ShownUnseen(base, text, n.Body, merged.Text) {
-			merged = merge.AsConflict(merged.Text, n.Body)
 		}
 		key := late.Edits[len(late.Edits)-1].Key
 		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key, TypedAt: late.TypedAt}
@@ -99,6 +92,19 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 	})
 	m.Access = n
 	return m, err
+}
+
+// merge merges the edits after the first done ones, which lead to text, into the saved text.
+func (l Late) merge(ctx context.Context, actor note.Actor, done int, text, saved string) (merge.Result, error) {
+	base, _ := l.textAfter(done) // check has applied them
+	if err := checkOwn(actor, base, l.Edits[done:], text); err != nil {
+		return merge.Result{}, err
+	}
+	merged, err := merge.Merge(ctx, base, text, saved)
+	if err == nil && withheld.ShownUnseen(base, text, saved, merged.Text) {
+		merged = merge.AsConflict(merged.Text, saved)
+	}
+	return merged, err
 }
 
 // checkOwn refuses edits that show withheld text of their base. The merge could add a public copy of it, also if the
