@@ -75,14 +75,18 @@ func TestAnEditThatHasMissedAnotherIsNotTornIntoThePublicText(t *testing.T) {
 		base, saved, typed string
 		isRefused          bool
 	}{
-		"the properties are deleted":   {block, "", paying("5 " + marker), true},
-		"what gets a value is deleted": {block, paying("5 " + marker), "", true},
-		"an open section is deleted":   {"---\nPay: 5\n\n", "\n", "---\nPay: 5\nMore: " + marker + "\n\n", true},
-		"a view is deleted":            {"🙂\n" + view, "🙂\n", "🙂\n" + filtering("x"+marker), true},
-		"a view comes behind a word":   {"", "Hi ", filtering(marker), true},
-		"properties come below a line": {"", "Hi\n", paying(marker), true},
-		"both change a value":          {block, paying("50"), paying("5" + marker), false},
-		"both change a view":           {view, filtering("y"), filtering(marker), false},
+		"the properties are deleted":        {block, "", paying("5 " + marker), true},
+		"what gets a value is deleted":      {block, paying("5 " + marker), "", true},
+		"an open section is deleted":        {"---\nPay: 5\n\n", "\n", "---\nPay: 5\nMore: " + marker + "\n\n", true},
+		"a view is deleted":                 {"🙂\n" + view, "🙂\n", "🙂\n" + filtering("x"+marker), true},
+		"a view comes behind a word":        {"", "Hi ", filtering(marker), true},
+		"properties come below a line":      {"", "Hi\n", paying(marker), true},
+		"a first key is below a new line":   {"---\n\n", "Hi\n---\n\n", "---\nPay: " + marker + "\n\n", true},
+		"a second section is, too":          {block, block + "Hi\n", block + "---\nMore: " + marker + "\n---\n", true},
+		"an empty view is deleted":          {"A\n```base\n```\n", "A\n", "A\n" + filtering(marker), true},
+		"code becomes a view behind a word": {"```bas\n```\n", "Hi ```bas\n```\n", filtering(marker), true},
+		"both change a value":               {block, paying("50"), paying("5" + marker), false},
+		"both change a view":                {view, filtering("y"), filtering(marker), false},
 	} {
 		id := a.writes("", "Page", c.base+publicText)
 		site := a.publishes(id)
@@ -129,9 +133,9 @@ func TestTypingInTheProseMergesWithChangesOfWithheldText(t *testing.T) {
 		a.publishes(id)
 		a.replaces(id, saved)
 		at := strings.Index(base, "Text")
-		typed := args{"version": 1, "key": "k", "change": textedit.Replace(len(base), at, at, "More ")}
+		typed := args{"version": 1, "key": "k", "change": textedit.Replace(len(base), at, at, "Ben: ")}
 		_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes"), header, typed, nil)
-		if got := a.note(a.ann, id).Body; got != strings.Replace(saved, "Text", "More Text", 1) {
+		if got := a.note(a.ann, id).Body; got != strings.Replace(saved, "Text", "Ben: Text", 1) {
 			t.Errorf("with %v, the text is %q: %v", header, got, err)
 		}
 	}

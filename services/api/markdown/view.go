@@ -49,6 +49,9 @@ func ViewSettings(text string) (all []Range) {
 	isWhole := eachView(text, func(code *ast.FencedCodeBlock, _ []byte) {
 		if lines := code.Lines(); lines.Len() > 0 {
 			all = append(all, Range{lines.At(0).Start, lines.At(lines.Len() - 1).Stop})
+		} else {
+			below := min(code.Info.Segment.Stop+1, len(text))
+			all = append(all, Range{below, below})
 		}
 	})
 	if !isWhole {
@@ -59,7 +62,9 @@ func ViewSettings(text string) (all []Range) {
 
 // TouchesView reports whether the bytes [from:to] of a text touch the settings of a view.
 func TouchesView(text string, from, to int) bool {
-	return slices.ContainsFunc(ViewSettings(text), func(r Range) bool { return from < r.To && to > r.From })
+	return slices.ContainsFunc(ViewSettings(text), func(r Range) bool {
+		return r.From < r.To && from < r.To && to > r.From
+	})
 }
 
 // EditViews changes the settings of each view. An edit that adds or removes a line is ignored.

@@ -49,15 +49,15 @@ func (m *merger) checkWithheld(t typed, change edit.Change, body string, unseen 
 	if len(unseen) == 0 {
 		return spans, err
 	}
-	wasWithheld, adds := withheld.InsertsWhereItWas(change, unseen), withheld.Adds(t.Change)
-	if t.Seen != 0 && (err != nil || len(spans) > 0 || wasWithheld || adds) {
-		return nil, errLate
+	concurrent := withheld.Concurrent{Change: change, Before: m.Note.Body, After: body}
+	for _, v := range unseen {
+		concurrent.Missed = append(concurrent.Missed, v.Edits...)
 	}
-	if !t.MayShowWithheld && (wasWithheld || adds) {
-		inPublic, inWithheld := withheld.Differences(m.Note.Body, body)
-		if inPublic && (wasWithheld || !inWithheld) {
-			return nil, withheld.ErrWouldShow
-		}
+	switch {
+	case t.Seen != 0 && (err != nil || len(spans) > 0 || concurrent.MayHaveStrayed()):
+		return nil, errLate
+	case t.Seen == 0 && !t.MayShowWithheld && concurrent.MayHaveStrayed():
+		return nil, withheld.ErrWouldShow
 	}
 	return spans, err
 }

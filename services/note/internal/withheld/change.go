@@ -1,8 +1,6 @@
 package withheld
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf16"
@@ -147,38 +145,4 @@ func uncovers(c edit.Change, before, after []bool) bool {
 		from = p.To
 	}
 	return false
-}
-
-// InsertsWhereItWas reports whether a change inserts text at the place of a withheld part that one of the versions
-// has changed. They lead up to the text that the change is for.
-func InsertsWhereItWas(c edit.Change, versions []edit.Version) bool {
-	var places []edit.Span
-	for _, v := range versions {
-		for _, e := range v.Edits {
-			places = append(places, e.Withheld...)
-			for i, s := range places {
-				places[i] = edit.Span{From: e.Change.MapPos(s.From, -1), To: e.Change.MapPos(s.To, 1)}
-			}
-			slices.SortFunc(places, func(a, b edit.Span) int { return cmp.Or(a.From-b.From, b.To-a.To) })
-			places = slices.CompactFunc(places, func(a, b edit.Span) bool { return a.From == b.From })
-		}
-	}
-	return slices.ContainsFunc(c.Parts(), func(p edit.Part) bool {
-		isAt := func(s edit.Span) bool { return p.To >= s.From && p.From <= s.To }
-		return p.Text != "" && slices.ContainsFunc(places, isAt)
-	})
-}
-
-// Adds reports whether a change inserts a whole withheld part.
-func Adds(c edit.Change) bool {
-	return slices.ContainsFunc(c.Parts(), func(p edit.Part) bool {
-		return len(markdown.ViewSettings(p.Text)) > 0 || p.From == 0 && len(partsOf(p.Text)) > 0
-	})
-}
-
-// Differences reports which parts of two texts differ: those that visitors get, and those that they do not.
-func Differences(a, b string) (inPublic, inWithheld bool) {
-	publicA, hiddenA := split(a)
-	publicB, hiddenB := split(b)
-	return publicA != publicB, hiddenA != hiddenB
 }

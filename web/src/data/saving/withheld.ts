@@ -27,8 +27,8 @@ function beginsPart(change: ChangeSet, saved: Text): boolean {
 
 /**
  * The time at which an edit of `saved` counts as typed. One that begins a withheld part is dated back, so that it is
- * a late change if it meets another. Merged by characters, its words could become public, and the server, which lacks
- * this text, could not tell that they were withheld in it.
+ * a late change if it meets another. Merged by characters, its words could become public. The server notices that,
+ * too, but it lacks what the other edit has deleted.
  */
 export const typedAtOf = (edit: NewEdit, saved: Text, typedAt: number): number =>
   beginsPart(ChangeSet.fromJSON(edit.change), saved) ? typedAt - lateAge : typedAt
