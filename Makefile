@@ -567,6 +567,8 @@ need-browsers: .tools/geckodriver/geckodriver
 		apt-get update -qq && \
 		apt-get install -y -qq --no-install-recommends $$firefox webkit2gtk-driver xvfb xauth >/dev/null; \
 	} || { echo 'Firefox, WebKitWebDriver or xvfb-run is missing: install firefox-esr, webkit2gtk-driver and xvfb' >&2; exit 1; }
+	@[ -n "$$(fc-list 'Liberation Sans')$$(fc-list Arial)" ] || apt-get install -y -qq fonts-liberation >/dev/null || { \
+		echo 'The tests of layout need Arial or a font with its widths: install fonts-liberation' >&2; exit 1; }
 
 .PHONY: need-cc
 need-cc:
