@@ -48,11 +48,11 @@ it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, and writes with
   const { control, shift, release, backspace, enter, end, home, left, right, down } = keys
   const gestures: [note: string, keys: string, result: string][] = [
     ['one **bold**', `${end}${backspace}d${right}!`, 'one **bold**!'],
-    ['one [guide](/u)', `${end}${backspace}${left}${left}${enter}`, 'one [gu](/u)\n[id](/u)'],
+    ['one [guide](/u)', `${end}${backspace}${left}${left}${enter}`, 'one [gu](/u)\n\n[id](/u)'],
     ['## one', `${home}${enter}A `, '\n## A one'],
     ['- [ ] one\n- [ ] two', `${end}${keys.delete}${enter}${enter}x`, '- [ ] one\n- [ ] \n- [ ] xtwo'],
     ['one\n```\ncode\n```\ntext', `${end}${down}${end}${keys.delete}!${down}${home}A`, 'one\n```\ncode!\n```\nAtext'],
-    ['one', `${end}${enter}[] **a** b${enter}${enter}---c`, 'one\n- [ ] **a** b\n\n---\nc'],
+    ['one', `${end}${enter}[] **a** b${enter}${enter}---c`, 'one\n\n- [ ] **a** b\n\n---\nc'],
     [
       '## two\nb\n\n## one\na',
       `${home}${control}${shift}${end}${release}${control}x${home}v${release}`,

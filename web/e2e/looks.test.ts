@@ -142,6 +142,7 @@ describe('on a phone', () => {
     expect(tag.x + tag.width).toBeLessThanOrEqual(remove.x)
 
     const back = page.getByRole('button', { name: 'Back' })
+    await person.sees('Saved')
     await page.goto('/')
     const placeOf = async (title: string) => (await person.row(title).boundingBox())?.y
     await person.row('One').scrollIntoViewIfNeeded()
