@@ -66,7 +66,7 @@ bench-screens: need-chromium ready ## Measure a key press to the other person's 
 	@$(with_browser) npm run --prefix web --silent bench -- typing
 
 .PHONY: bench-all
-bench-all: ## Write docs/reference/performance.md, in 40 minutes on a quiet machine: FOLDER=Markdown files
+bench-all: ## Write docs/reference/performance.md, in 35 minutes on a quiet machine: FOLDER=Markdown files
 	@$(MAKE) bench-reading DOCS=1 FOLDER='$(or $(FOLDER),docs)'
 	@go run ./test/load -docs $(BENCH) peers all
 

@@ -16,6 +16,9 @@ const rounds = 8
 const manual = join(import.meta.dirname, '../../docs/reference/performance.md')
 const table = ['| a member | requests | server CPU (ms) | waits |', '| --- | ---: | ---: | --- |']
 
+/** It takes seconds, in which the CPU at rest varies by more than the search costs. */
+const typedSearch = 'types a search'
+
 const labelFor = (build: string, label: string) => (process.env.BEFORE ? `${label} (${build})` : label)
 
 interface Note {
@@ -94,7 +97,8 @@ async function measure(label: string, builds: Build[], action: (build: Build, ro
     }
   }
   for (const { build, requests, cpu, waits } of results) {
-    table.push(`| ${labelFor(build.name, label)} | ${requests.toFixed()} | ${cpu.toFixed()} | ${summary(waits)} |`)
+    const cost = label === typedSearch ? '–' : cpu.toFixed()
+    table.push(`| ${labelFor(build.name, label)} | ${requests.toFixed()} | ${cost} | ${summary(waits)} |`)
   }
 }
 
@@ -129,7 +133,7 @@ it('measures searching and opening', { timeout: 1_800_000 }, async () => {
 
   const searches = await measureSearches(builds, queries)
   await Promise.all(builds.map(measureRest))
-  await measure('types a search', builds, (build, round) => types(build, queries[round]!))
+  await measure(typedSearch, builds, (build, round) => types(build, queries[round]!))
   await measure('opens a link to a note', builds, ({ person }, round) =>
     timed(() => person.page.goto(`./n/${notes[round]!.id}`).then(() => person.body.waitFor())),
   )
