@@ -115,8 +115,7 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 			spans = spans[1:]
 		}
 		inSpan := len(spans) > 0 && spans[0][0] < end
-		isKnown := len(known) > 0 && strings.HasSuffix(segments.Value(), " ") && known[firstSegment(plain[end:])]
-		if end < len(text) && (inSpan || !isKnown && !endsSentence(segments.Value(), plain[end:])) {
+		if end < len(text) && (inSpan || !isBoundary(segments.Value(), plain[end:], known)) {
 			continue
 		}
 		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {
@@ -137,6 +136,10 @@ func plainRune(r rune) rune {
 		return '"'
 	}
 	return r
+}
+
+func isBoundary(segment, rest string, known map[string]bool) bool {
+	return endsSentence(segment, rest) || len(known) > 0 && strings.HasSuffix(segment, " ") && known[firstSegment(rest)]
 }
 
 func endsSentence(segment, rest string) bool {
