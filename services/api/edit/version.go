@@ -27,7 +27,8 @@ type Edit struct {
 	Assistant bool `json:"assistant,omitempty"`
 	// BaseChecksum is the Checksum of the text before. Only the first edit of a version has it.
 	BaseChecksum string `json:"baseChecksum,omitempty"`
-	// Withheld has the parts of the text before that public links leave out, and that the edit has changed.
+	// Withheld has the parts of the text before that public links leave out, or would with a key, and that the edit has
+	// changed.
 	Withheld []Span `json:"withheld,omitempty"`
 }
 

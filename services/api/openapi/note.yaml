@@ -1739,7 +1739,7 @@ components:
                 description: In a version's first edit, the `Text-Checksum` of the text before. Old edits have none.
               withheld:
                 type: array
-                description: The parts of the text before that public links leave out, and that the edit has changed.
+                description: The parts of the text before that public links leave out, or would with a key, and that the edit has changed.
                 items:
                   type: object
                   required: [from, to]

@@ -89,7 +89,7 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	if len(l.Body) > note.MaxBody {
 		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
 	}
-	spans, err := withheld.Check(l.before.body, l.Body, actor.MayShowWithheld)
+	spans, err := withheld.Check(l.before.body, a.Change, l.Body, actor.MayShowWithheld)
 	if err != nil {
 		return happened, err
 	}

@@ -86,14 +86,14 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access), e.Previous.Check(&got.Access)); err != nil {
 			return err
 		}
-		spans, err := withheld.Check(got.Body, *cmp.Or(e.Body, &got.Body), actor.MayShowWithheld)
+		edits, err := got.editsTo(*cmp.Or(e.Body, &got.Body), actor.MayShowWithheld)
 		if err != nil {
 			return err
 		}
 		if e.Restored {
 			got.origin.source = id
 		}
-		return p.add(actor, got, got.apply(e, spans, q.db.Now()))
+		return p.add(actor, got, got.apply(e, edits, q.db.Now()))
 	}}
 	if e.Body != nil {
 		one.size = len(*e.Body)
@@ -105,18 +105,25 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 	return after.Access, nil
 }
 
+// editsTo returns the edit that turns the text into body, or none if only the kind of line breaks differs.
+func (a *locked) editsTo(body string, mayShowWithheld bool) ([]edit.Edit, error) {
+	between := edit.Between(a.Body, body)
+	spans, err := withheld.Check(a.Body, between, body, mayShowWithheld)
+	if err != nil || between.Empty() {
+		return nil, err
+	}
+	e := edit.Edit{ActorID: string(a.Viewer), Change: between, BaseChecksum: edit.Checksum(a.Body), Withheld: spans}
+	return []edit.Edit{e}, nil
+}
+
 // apply applies a clean edit and returns the changed values; nil if there are none.
-func (a *locked) apply(e note.Edit, inWithheld []edit.Span, now time.Time) change.Event {
+func (a *locked) apply(e note.Edit, edits []edit.Edit, now time.Time) change.Event {
 	c := change.Changed{Before: a.Body, Roles: a.roles}
 	if e.Title != nil && *e.Title != a.Title {
 		a.Title, c.Title = *e.Title, e.Title
 	}
 	if e.Body != nil && *e.Body != a.Body {
-		if between := edit.Between(a.Body, *e.Body); !between.Empty() {
-			c.Edits = []edit.Edit{{
-				ActorID: string(a.Viewer), Change: between, BaseChecksum: edit.Checksum(a.Body), Withheld: inWithheld,
-			}}
-		}
+		c.Edits = edits
 		a.Body, c.Body = *e.Body, e.Body
 	}
 	if e.Tags != nil && !slices.Equal(*e.Tags, a.Tags) {

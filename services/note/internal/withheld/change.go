@@ -10,53 +10,56 @@ import (
 	"noteworks.dev/services/api/markdown"
 )
 
-// maxSpans limits what is stored with an edit. Beyond it, the last span reaches over all further parts.
-const maxSpans = 8
-
-// Check returns the withheld parts of a text that an edit changes. Without mayShow, it returns ErrWouldShow if Shown.
-func Check(before, after string, mayShow bool) ([]edit.Span, error) {
-	changed := partsAround(before, after).changed
-	if len(changed) > 0 && !mayShow && shownByMerge(before, before, after) {
+// Check returns the places of a text at which an edit changes what is withheld. Without mayShow, it returns
+// ErrWouldShow if withheld lines become public.
+func Check(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
+	d := compare(before, c, after)
+	if len(d.changed) > 0 && !mayShow && shown(d.before, d.after) {
 		return nil, ErrWouldShow
 	}
-	return spansOf(before, changed), nil
+	return d.places(c.Parts()), nil
 }
 
 // CheckTyped is Check for a typed change. Its positions are exact, so it may not show even one withheld letter.
 func CheckTyped(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
-	p := partsAround(before, after)
-	if len(p.changed) > 0 && !mayShow {
+	d := compare(before, c, after)
+	if len(d.changed) > 0 && !mayShow {
 		// The lines tell what the positions cannot: text that is deleted, and inserted elsewhere.
-		if uncovers(c, lettersIn(before, p.before), lettersIn(after, p.after)) || shownByMerge(before, before, after) {
+		if uncovers(c, d.before.letters(), d.after.letters()) || shown(d.before, d.after) {
 			return nil, ErrWouldShow
 		}
 	}
-	return spansOf(before, p.changed), nil
+	return d.places(c.Parts()), nil
 }
 
-// parts are the withheld parts before and after an edit. changed are those before it that are not there after it.
-type parts struct{ before, after, changed []markdown.Range }
+// difference has the texts before and after an edit. changed are the parts before it that are not there after it.
+type difference struct {
+	before, after divided
+	changed       map[markdown.Range]bool
+}
 
-// partsAround may return no parts if none has changed.
-func partsAround(before, after string) (p parts) {
-	if before == after || markdown.MayHaveView(before) && isInProse(before, after) { // most keystrokes need no parser
-		return p
+// compare may leave out the parts if none has changed.
+func compare(before string, c edit.Change, after string) difference {
+	d := difference{before: divided{text: before}, after: divided{text: after}}
+	isKey := !strings.Contains(c.Inserted(), "\n")
+	if c.Empty() || isKey && markdown.MayHaveView(before) && isInProse(before, after) { // most keys need no parser
+		return d
 	}
-	if p.before = partsOf(before); len(p.before) == 0 {
-		return p
+	if d.before = divide(before); len(d.before.parts) == 0 {
+		return d
 	}
-	p.after = partsOf(after)
+	d.after, d.changed = divide(after), map[markdown.Range]bool{}
 	left := map[string]int{}
-	for _, r := range p.after {
+	for _, r := range d.after.parts {
 		left[after[r.From:r.To]]++
 	}
-	for _, r := range p.before {
+	for _, r := range d.before.parts {
 		text := before[r.From:r.To]
 		if left[text]--; left[text] < 0 {
-			p.changed = append(p.changed, r)
+			d.changed[r] = true
 		}
 	}
-	return p
+	return d
 }
 
 // isInProse reports whether two texts differ only behind the first letter of one line, which is below the withheld
@@ -84,38 +87,9 @@ func mayEndInView(text string) bool {
 	return markdown.MayHaveView(text[fence:]) || strings.ContainsFunc(beforeFence, unicode.IsLetter)
 }
 
-// partsOf returns the withheld sections, and then the settings of views. What is inserted at the end of a part is
-// withheld, too, so a closing line's break is not in it.
-func partsOf(text string) (all []markdown.Range) {
-	for from, to := range frontmatter.Withheld(text) {
-		if closed := strings.TrimRight(text[:to], " \t\r\n"); strings.HasSuffix(closed, "--") {
-			to = len(closed)
-		}
-		all = append(all, markdown.Range{From: from, To: to})
-	}
-	public, end := frontmatter.Withhold(text)
-	removed := len(text) - len(public)
-	for _, view := range markdown.ViewSettings(public) {
-		if view.To+removed > end { // one between the sections has no settings, because those look like a key
-			all = append(all, markdown.Range{From: max(view.From+removed, end), To: view.To + removed})
-		}
-	}
-	return all
-}
-
-func spansOf(text string, parts []markdown.Range) (all []edit.Span) {
-	if len(parts) > maxSpans {
-		rest := markdown.Range{From: parts[maxSpans-1].From, To: parts[len(parts)-1].To}
-		parts = append(parts[:maxSpans-1:maxSpans-1], rest)
-	}
-	for _, p := range parts {
-		all = append(all, edit.Span{From: edit.Length(text[:p.From]), To: edit.Length(text[:p.To])})
-	}
-	return all
-}
-
-// lettersIn tells for each unit of a text whether it is of a letter or a digit in one of the parts.
-func lettersIn(text string, parts []markdown.Range) []bool {
+// letters tells for each unit of the text whether it is of a withheld letter or digit.
+func (d divided) letters() []bool {
+	text, parts := d.text, d.parts
 	units := make([]bool, 0, len(text))
 	for at, r := range text {
 		for len(parts) > 0 && parts[0].To <= at {

@@ -2,15 +2,19 @@ package withheld
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
 	"noteworks.dev/services/api/edit"
-	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/api/frontmatter"
 )
 
-// These limit the time of a check. Beyond them, it cannot tell, and assumes the worse.
-const maxPlaces, maxMissed = 64, 500
+// maxPlaces limits the time of a check. Beyond it, the check cannot tell, and assumes the worse.
+const maxPlaces = 64
+
+// fenceLine matches what may be a line of dashes or a view's first line, or their end.
+var fenceLine = regexp.MustCompile("(?m)^[ \t]*-+[ \t]*\r?$|(?:^|[`~])[ \t]*base\\b|\\A(?:a?s)?e\n")
 
 // Concurrent is a typed edit that has missed others. The server does not have the text that its author saw.
 type Concurrent struct {
@@ -23,14 +27,7 @@ type Concurrent struct {
 
 // MayHaveStrayed reports whether the edit shows text that may have been in a withheld part for its author.
 func (c Concurrent) MayHaveStrayed() bool {
-	if c.insertsWhereItWas() {
-		before, _ := split(c.Before)
-		after, _ := split(c.After)
-		if before != after {
-			return true
-		}
-	}
-	return c.beginsPart()
+	return (c.insertsWhereItWas() || c.mayBeginPart()) && divide(c.Before).public() != divide(c.After).public()
 }
 
 // insertsWhereItWas reports whether the edit inserts text at the place of a withheld part that has changed.
@@ -52,39 +49,15 @@ func (c Concurrent) insertsWhereItWas() bool {
 	})
 }
 
-// beginsPart reports whether a line of the edit is public only because of what the others have inserted.
-func (c Concurrent) beginsPart() bool {
-	hasKey := strings.ContainsAny(c.Change.Inserted(), ":：") // most keystrokes end here
-	if !hasKey || !strings.Contains(c.After, "--") && !markdown.MayHaveView(c.After) {
+// mayBeginPart reports whether the edit inserts a key, and also a fence, or deletes what stands above one. Whether that
+// began a part depends on text that others may have changed.
+func (c Concurrent) mayBeginPart() bool {
+	if !strings.ContainsAny(c.Change.Inserted(), ":：") { // most keystrokes end here
 		return false
 	}
-	parts := 0
-	for _, e := range c.Missed {
-		parts += max(1, len(e.Change.Parts()))
-	}
-	if parts > maxMissed {
-		return true
-	}
-	own, err := c.withoutOthers()
-	return err != nil || shownByMerge(own, c.Before, c.After)
-}
-
-// withoutOthers returns the author's text, except for what the others have deleted.
-func (c Concurrent) withoutOthers() (_ string, err error) {
-	others := c.Missed[0].Change
-	for _, e := range c.Missed[1:] {
-		if others, err = others.Compose(e.Change); err != nil {
-			return "", err
-		}
-	}
-	undo := edit.Replace(others.NewLen(), 0, 0, "")
-	for _, p := range slices.Backward(others.Parts()) {
-		if undo, err = undo.Compose(edit.Replace(undo.NewLen(), p.At, p.At+edit.Length(p.Text), "")); err != nil {
-			return "", err
-		}
-	}
-	if undo, err = undo.Map(c.Change, false); err != nil {
-		return "", err
-	}
-	return undo.Apply(c.After)
+	_, end := frontmatter.Withhold(c.Before)
+	top := edit.Length(c.Before[:end])
+	return slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
+		return fenceLine.MatchString(p.Text) || p.From <= top && top < p.To
+	})
 }

@@ -7,8 +7,6 @@ import (
 	"strings"
 	"unicode"
 
-	"noteworks.dev/services/api/frontmatter"
-	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -18,49 +16,34 @@ var ErrWouldShow = errs.Conflict("shows-withheld",
 		"Keep the lines around that text. To publish it, edit the note in the app, and reload it if it does not ask. "+
 		"A request to the API can have the header Show-Withheld: true.")
 
-// Shown reports whether a line has left the withheld part of a text, and has appeared in the public one. It needs no
-// positions, because an edit may replace the whole text.
-func Shown(before, after string) bool {
-	_, err := Check(before, after, false)
-	return err != nil
-}
-
 // ShownUnseen reports whether a merge shows text that its author has not seen become public, when they turned base
 // into own. They cannot have agreed to that.
 func ShownUnseen(base, own, saved, merged string) bool {
-	if shownByMerge(own, saved, merged) || copiedByMerge(own, saved, merged) {
+	b, o, s, m := divide(base), divide(own), divide(saved), divide(merged)
+	if shownByMerge(o, s, m) || copiedByMerge(o, s, m) {
 		return true
 	}
-	if !Shown(saved, merged) {
-		return false
-	}
-	_, known := split(base)
-	_, present := split(saved)
-	return known != present || !Shown(base, own)
+	return shown(s, m) && (b.hidden() != s.hidden() || !shown(b, o))
 }
+
+// shown reports whether a line has left the withheld part of a text, and has appeared in the public one. It needs no
+// positions, because an edit may replace the whole text.
+func shown(before, after divided) bool { return shownByMerge(before, before, after) }
 
 // copiedByMerge reports whether a merge shows a line that one side withholds, and neither shows.
-func copiedByMerge(own, saved, merged string) bool {
-	publicOwn, hiddenOwn := split(own)
-	publicSaved, hiddenSaved := split(saved)
-	if hiddenOwn == "" && hiddenSaved == "" {
-		return false
-	}
-	publicMerged, _ := split(merged)
-	return hasSameLine(surplus(hiddenOwn+"\n"+hiddenSaved, ""), surplus(publicMerged, publicOwn+"\n"+publicSaved))
+func copiedByMerge(own, saved, merged divided) bool {
+	hidden := own.hidden() + saved.hidden()
+	return hidden != "" && hasSameLine(surplus(hidden, ""), surplus(merged.public(), own.public()+"\n"+saved.public()))
 }
 
-// shownByMerge is Shown for what is withheld in an author's own text, which is merged into the saved one.
-func shownByMerge(own, saved, merged string) bool {
-	publicBefore, hiddenBefore := split(own)
-	if hiddenBefore == "" {
+// shownByMerge is shown for what is withheld in an author's own text, which is merged into the saved one.
+func shownByMerge(own, saved, merged divided) bool {
+	hiddenBefore, hiddenAfter := own.hidden(), merged.hidden()
+	if hiddenBefore == "" || hiddenAfter == hiddenBefore {
 		return false
 	}
-	if saved != own {
-		publicBefore, _ = split(saved)
-	}
-	publicAfter, hiddenAfter := split(merged)
-	if hiddenAfter == hiddenBefore || publicAfter == publicBefore {
+	publicBefore, publicAfter := saved.public(), merged.public()
+	if publicAfter == publicBefore {
 		return false
 	}
 	lost, gained := surplus(hiddenBefore, hiddenAfter), surplus(publicAfter, publicBefore)
@@ -132,33 +115,23 @@ func hasSamePair(lost []pair, gained map[string]bool) bool {
 	})
 }
 
-// split returns what visitors get of a text, and what they do not.
-func split(text string) (public, hidden string) {
-	public, end := frontmatter.Withhold(text)
-	parts := []string{text[:end]}
-	if markdown.MayHaveView(public) {
-		public = markdown.ReplaceViews(public, func(settings string) string {
-			parts = append(parts, settings)
-			return ""
-		})
-	}
-	return public, strings.Join(parts, "\n")
-}
-
 // surplus returns the lines that a has more often than b.
 func surplus(a, b string) map[string]bool {
 	counts, more := map[string]int{}, map[string]bool{}
 	for line := range strings.FieldsFuncSeq(b, isBreak) {
-		counts[strings.TrimSpace(line)]++
+		counts[content(line)]++
 	}
 	for line := range strings.FieldsFuncSeq(a, isBreak) {
-		line = strings.TrimSpace(line)
+		line = content(line)
 		if counts[line]--; counts[line] < 0 {
 			more[line] = true
 		}
 	}
 	return more
 }
+
+// content returns a line without its indentation and the marks of a quote, in which a view may stand.
+func content(line string) string { return strings.TrimSpace(strings.TrimLeft(line, "> \t")) }
 
 func isBreak(r rune) bool { return r == '\n' || r == '\r' }
 

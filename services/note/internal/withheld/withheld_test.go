@@ -43,8 +43,9 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		"a view is deleted":             {view + "Text", "Text", false},
 		"nothing was withheld":          {"Text", "Text\n" + block, false},
 	} {
-		if got := withheld.Shown(c.before, c.after); got != c.isShown {
-			t.Errorf("%s: got %t", name, got)
+		_, err := withheld.Check(c.before, edit.Between(c.before, c.after), c.after, false)
+		if errors.Is(err, withheld.ErrWouldShow) != c.isShown {
+			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }

@@ -918,7 +918,7 @@ export type TextVersion = {
          */
         baseChecksum?: string;
         /**
-         * The parts of the text before that public links leave out, and that the edit has changed.
+         * The parts of the text before that public links leave out, or would with a key, and that the edit has changed.
          */
         withheld?: Array<{
             from: number;
