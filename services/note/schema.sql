@@ -9,17 +9,8 @@ CREATE EXTENSION IF NOT EXISTS pg_trgm WITH SCHEMA public;
 
 COMMENT ON EXTENSION pg_trgm IS 'text similarity measurement and index searching based on trigrams';
 
-CREATE TYPE public.river_job_state AS ENUM (
-    'available',
-    'cancelled',
-    'completed',
-    'discarded',
-    'pending',
-    'retryable',
-    'running',
-    'scheduled'
-);
-
+-- own is the condition by which a statement keeps to the transaction's workspace, whatever the policies
+-- say. PostgreSQL inlines it, so indexes apply. The policies have the same expression.
 CREATE FUNCTION public.own(workspace uuid) RETURNS boolean
     LANGUAGE sql STABLE PARALLEL SAFE
     RETURN (workspace = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid);
@@ -36,6 +27,7 @@ CREATE TABLE public.places (
 
 ALTER TABLE ONLY public.places FORCE ROW LEVEL SECURITY;
 
+-- A note and all notes above it. 32 is note.MaxDepth.
 CREATE FUNCTION public.ancestors_of(note uuid) RETURNS TABLE(note_id uuid, steps integer)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -106,6 +98,7 @@ CREATE TABLE public.people (
 
 ALTER TABLE ONLY public.people FORCE ROW LEVEL SECURITY;
 
+-- One row with the person, their groups, and everybody, whose id is the workspace's.
 CREATE FUNCTION public.principals_of(person uuid) RETURNS TABLE(ids uuid[])
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -127,6 +120,8 @@ CREATE TABLE public.scope_roles (
 
 ALTER TABLE ONLY public.scope_roles FORCE ROW LEVEL SECURITY;
 
+-- The roles of a person in a note, of which the highest counts. It ignores the trash. Without "is true",
+-- PostgreSQL searches an index once for each principal, and somebody may have 500.
 CREATE FUNCTION public.roles_in(note uuid, person uuid) RETURNS TABLE(principal_id uuid, role smallint)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -139,6 +134,7 @@ CREATE FUNCTION public.roles_in(note uuid, person uuid) RETURNS TABLE(principal_
             FROM public.principals_of(roles_in.person) principals_of(ids))::uuid[])) IS TRUE));
 END;
 
+-- A note and the notes below it, as far as the person sees them and their parents.
 CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uuid, parent_id uuid, scope_id uuid, "position" bigint, restricted boolean, steps integer)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -179,10 +175,14 @@ CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uu
     FROM walked;
 END;
 
+-- Whether a tag is the selected one, or a subtag of it. A space may stand before the slash.
 CREATE FUNCTION public.fits_tag(tag_key text, selection jsonb) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN ((tag_key = (selection ->> 'tag'::text)) OR ((selection ? 'subtags'::text) AND ((tag_key ^@ ((selection ->> 'tag'::text) || '/'::text)) OR (tag_key ^@ ((selection ->> 'tag'::text) || ' /'::text)))));
 
+-- The scopes in which a person has a role, once for each of their principals: all, those that they own, or
+-- the others. The order makes PostgreSQL use the index by principal. In a small workspace, the primary key
+-- is as good, and that plan would serve the large ones, too.
 CREATE FUNCTION public.scopes_of(person uuid, owned boolean DEFAULT NULL::boolean) RETURNS TABLE(scope_id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -194,6 +194,7 @@ CREATE FUNCTION public.scopes_of(person uuid, owned boolean DEFAULT NULL::boolea
   OFFSET 0;
 END;
 
+-- The notes in those scopes.
 CREATE FUNCTION public.notes_of(person uuid, owned boolean DEFAULT NULL::boolean) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -220,6 +221,8 @@ begin
 	return query select note_id from branch_of((selection ->> 'below')::uuid, person);
 end $$;
 
+-- PostgreSQL sets up every branch of an inlined function each time that a statement runs, which takes a
+-- millisecond for these three. Most selections do not need them, so they are in a language that is not inlined.
 CREATE FUNCTION public.selected_siblings(person uuid, selection jsonb) RETURNS SETOF uuid
     LANGUAGE plpgsql STABLE
     AS $$
@@ -262,6 +265,7 @@ ALTER TABLE ONLY public.notes ALTER COLUMN body SET COMPRESSION lz4;
 
 ALTER TABLE ONLY public.notes FORCE ROW LEVEL SECURITY;
 
+-- Notes among which all selected ones are, from one source. In the range of subtags, "0" follows "/" and " ".
 CREATE FUNCTION public.candidates_of(source text, person uuid, selection jsonb) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -298,6 +302,8 @@ CREATE FUNCTION public.candidates_of(source text, person uuid, selection jsonb) 
    WHERE (public.own(note_tags.workspace_id) AND (candidates_of.source = 'subtags'::text) AND public.fits_tag(note_tags.tag_key, candidates_of.selection) AND (note_tags.tag_key ~>=~ (candidates_of.selection ->> 'tag'::text)) AND (note_tags.tag_key ~<~ ((candidates_of.selection ->> 'tag'::text) || '0'::text)));
 END;
 
+-- find_file_uses finds them in notes of earlier releases, here and when their archives are restored. It asks
+-- whether the author of the first version that shows a file can read it.
 CREATE FUNCTION public.find_file_uses() RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -331,6 +337,8 @@ begin
 		= (selection -> 'hasChildren')::boolean;
 end $$;
 
+-- Whether a note is in the person's trash, or in none, as the view demands. The plain list of the trash has one
+-- entry for a note with all below it.
 CREATE FUNCTION public.fits_trash(trashed_at timestamp with time zone, trashed_with uuid, owner_id uuid, trashed_by uuid, person uuid, selection jsonb) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     RETURN CASE WHEN ((selection ->> 'view'::text) <> 'trash'::text) THEN (trashed_at IS NULL) ELSE ((trashed_at IS NOT NULL) AND (person = ANY (ARRAY[owner_id, trashed_by])) AND ((trashed_with IS NULL) OR (selection ? 'wholeTrash'::text))) END;
@@ -345,6 +353,7 @@ CREATE TABLE public.follows (
 
 ALTER TABLE ONLY public.follows FORCE ROW LEVEL SECURITY;
 
+-- Each person's nearest choice to follow, in a note or above it.
 CREATE FUNCTION public.follows_in(note uuid) RETURNS TABLE(person_id uuid, top_id uuid, follows boolean, since timestamp with time zone)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -363,10 +372,12 @@ CREATE FUNCTION public.follows_in(note uuid) RETURNS TABLE(person_id uuid, top_i
    ORDER BY f.person_id, above.steps;
 END;
 
+-- The advisory lock that all writing transactions of a workspace share.
 CREATE FUNCTION public.freeze_lock(workspace uuid) RETURNS bigint
     LANGUAGE sql IMMUTABLE
     RETURN hashtextextended(('freeze:'::text || (workspace)::text), (0)::bigint);
 
+-- Whether the person sees a child of the note. In the trash, only the owner and who trashed a note see it.
 CREATE FUNCTION public.has_children(note uuid, is_trashed boolean, person uuid) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -392,6 +403,7 @@ ALTER TABLE ONLY public.note_search ALTER COLUMN doc SET STORAGE EXTERNAL;
 
 ALTER TABLE ONLY public.note_search FORCE ROW LEVEL SECURITY;
 
+-- Whether the document of a note matches a tsquery. All match the empty one.
 CREATE FUNCTION public.has_terms(note uuid, terms text) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -400,6 +412,7 @@ CREATE FUNCTION public.has_terms(note uuid, terms text) RETURNS TABLE(is_so bool
            WHERE (public.own(d.workspace_id) AND (d.note_id = has_terms.note))));
 END;
 
+-- The roles of all principals in a note.
 CREATE FUNCTION public.holders_of(note uuid) RETURNS TABLE(principal_id uuid, is_group boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -419,6 +432,7 @@ CREATE FUNCTION public.is_archived(note uuid, person uuid) RETURNS TABLE(is_so b
            WHERE (public.own(note_marks.workspace_id) AND (note_marks.note_id = is_archived.note) AND (note_marks.person_id = is_archived.person))), false) AS "coalesce";
 END;
 
+-- Whether a note that the person sees is in branch_of(top, person). It walks upwards.
 CREATE FUNCTION public.is_in_branch(note uuid, top uuid, person uuid) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -449,6 +463,7 @@ CREATE FUNCTION public.is_in_branch(note uuid, top uuid, person uuid) RETURNS TA
            WHERE (walked.note_id = is_in_branch.top))) AS "exists";
 END;
 
+-- A note's title, if the person can read it and it is not in the trash.
 CREATE FUNCTION public.title_for(note uuid, person uuid) RETURNS TABLE(title text)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -459,6 +474,7 @@ CREATE FUNCTION public.title_for(note uuid, person uuid) RETURNS TABLE(title tex
   OFFSET 0;
 END;
 
+-- The elements of notifications.changes that show a difference. The highest since means that there is none.
 CREATE FUNCTION public.shown_changes(changes jsonb, person uuid) RETURNS TABLE(note uuid, since integer, authors uuid[], title text)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -471,6 +487,7 @@ CREATE FUNCTION public.shown_changes(changes jsonb, person uuid) RETURNS TABLE(n
    WHERE (c.since < 2147483647);
 END;
 
+-- Those that count trashed notes, unless they were restored since.
 CREATE FUNCTION public.trashed_changes(changes jsonb) RETURNS TABLE(trashed integer, actor_id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -485,6 +502,7 @@ CREATE FUNCTION public.trashed_changes(changes jsonb) RETURNS TABLE(trashed inte
    WHERE ((c.trashed > 0) AND (n.is_restored IS NOT TRUE));
 END;
 
+-- Whether a person's inbox shows a notification with this note and these changes.
 CREATE FUNCTION public.is_in_inbox(note uuid, changes jsonb, person uuid) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -498,6 +516,7 @@ CREATE FUNCTION public.is_in_inbox(note uuid, changes jsonb, person uuid) RETURN
          END AS "case";
 END;
 
+-- Whether a note is outside the trash, and neither a template nor below one.
 CREATE FUNCTION public.is_in_use(note uuid) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -517,6 +536,7 @@ CREATE FUNCTION public.is_private(note uuid, person uuid) RETURNS TABLE(is_so bo
     FROM public.holders_of(is_private.note) holders_of(principal_id, is_group);
 END;
 
+-- Whether a note passes the filters of a selection, except those of the trash, the time and the access.
 CREATE FUNCTION public.is_selected(note uuid, owner uuid, author uuid, person uuid, selection jsonb) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -544,6 +564,8 @@ CREATE FUNCTION public.is_selected(note uuid, owner uuid, author uuid, person uu
          END AS "case";
 END;
 
+-- Whether a list has the tasks of a note. A selection is the JSON of task.filter. Access comes first, because it
+-- is the cheapest condition and excludes the most.
 CREATE FUNCTION public.lists_tasks_of(note uuid, person uuid, selection jsonb) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -568,6 +590,8 @@ CREATE FUNCTION public.lists_tasks_of(note uuid, person uuid, selection jsonb) R
          END AS is_so;
 END;
 
+-- During an upgrade, replicas of 0.4.0 consume some events and write documents by their own rules.
+-- This trigger marks those notes.
 CREATE FUNCTION public.mark_for_indexer() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -577,6 +601,10 @@ begin
 end
 $$;
 
+-- note_room answers how many notes and bytes more the workspace takes, null for any number. Where notes are limited it takes the workspace's turn
+-- first, a lock that is held to the end of the transaction: two who ask do not get the same last place. Each of its statements sees what
+-- was committed when it began, that is, all that those did who had the turn before. It runs with the caller's rights.
+-- class is the first half of the turns' advisory locks.
 CREATE FUNCTION public.note_room(class integer) RETURNS bigint[]
     LANGUAGE plpgsql
     AS $$
@@ -598,6 +626,8 @@ begin
 end
 $$;
 
+-- note_search_titled without its limit, which counts hidden notes too. Call it in a select list: there it
+-- reads only the rows that the caller takes.
 CREATE FUNCTION public.note_search_by_title(prefix text) RETURNS SETOF uuid
     LANGUAGE sql STABLE SECURITY DEFINER
     SET search_path TO 'public', 'pg_temp'
@@ -609,6 +639,7 @@ CREATE FUNCTION public.note_search_by_title(prefix text) RETURNS SETOF uuid
    ORDER BY ("left"(s.title, 100)) USING ~<~ NULLS LAST;
 END;
 
+-- note_search_found is note_search_hits (00101) with the times. Those of the version before still ask that one while they are replaced.
 CREATE FUNCTION public.note_search_found(terms tsquery, title_like text) RETURNS TABLE(note_id uuid, at timestamp with time zone)
     LANGUAGE sql STABLE SECURITY DEFINER
     SET search_path TO 'public', 'pg_temp'
@@ -649,6 +680,8 @@ CREATE FUNCTION public.note_search_matches(terms tsquery) RETURNS TABLE(note_id 
    WHERE ((s.workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid) AND (s.doc @@ ( SELECT note_search_matches.terms AS terms)));
 END;
 
+-- The first 50 notes, in alphabetical order, whose titles have this beginning: one that is called so is the first. A range, since the plan that is
+-- kept for a function knows no pattern.
 CREATE FUNCTION public.note_search_titled(beginning text) RETURNS TABLE(note_id uuid)
     LANGUAGE sql STABLE SECURITY DEFINER
     SET search_path TO 'public', 'pg_temp'
@@ -660,6 +693,7 @@ CREATE FUNCTION public.note_search_titled(beginning text) RETURNS TABLE(note_id 
   LIMIT 50;
 END;
 
+-- The notes in which only the person has a role.
 CREATE FUNCTION public.private_notes_of(person uuid) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -674,6 +708,7 @@ CREATE FUNCTION public.private_notes_of(person uuid) RETURNS TABLE(id uuid)
            WHERE (public.own(held.workspace_id) AND (held.scope_id = mine.scope_id)));
 END;
 
+-- The notes whose tasks a list may have.
 CREATE FUNCTION public.notes_with_tasks(person uuid, selection jsonb) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -690,6 +725,8 @@ CREATE FUNCTION public.notes_with_tasks(person uuid, selection jsonb) RETURNS TA
    WHERE (NOT (notes_with_tasks.selection ?| ARRAY['private'::text, 'below'::text]));
 END;
 
+-- outbox_add is outbox_append (00004) for one event, a third of its price: most transactions have one. It answers the place before it in its lane, and its own. Constants are
+-- set in their order, so the lane is locked before the place is drawn. Who adds to several lanes has locked them before.
 CREATE FUNCTION public.outbox_add(class integer, lane smallint, event_id uuid, workspace_id uuid, type text, key text, occurred_at timestamp with time zone, audience text, traceparent text, tracestate text, data text) RETURNS bigint[]
     LANGUAGE plpgsql
     AS $$
@@ -703,6 +740,7 @@ begin
 end
 $$;
 
+-- outbox_add_partition makes the n-th partition if it can, and tells whether it did.
 CREATE FUNCTION public.outbox_add_partition(n bigint, width bigint) RETURNS boolean
     LANGUAGE plpgsql
     SET search_path TO 'public', 'pg_temp'
@@ -729,6 +767,9 @@ exception when lock_not_available or check_violation then
 end
 $$;
 
+-- outbox_append adds rows of equally long arrays, in order, to the lanes given for each, and answers for each where it stands and where the one before it in its
+-- lane does: a relay that has published that one can publish this one without looking. It runs with the caller's rights.
+-- class is the first half of the lanes' advisory locks.
 CREATE FUNCTION public.outbox_append(class integer, lanes smallint[], event_ids uuid[], workspace_ids uuid[], types text[], keys text[], occurred_ats timestamp with time zone[], audiences text[], traceparents text[], tracestates text[], datas text[]) RETURNS TABLE(place bigint, before bigint)
     LANGUAGE plpgsql
     AS $$
@@ -762,6 +803,8 @@ begin
 end
 $$;
 
+-- outbox_go_on_behind makes new ids greater than those that were published, if they are not: this database was restored from a copy older than
+-- the stream, and readers would take its events for old ones.
 CREATE FUNCTION public.outbox_go_on_behind(published bigint[]) RETURNS void
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'public', 'pg_temp'
@@ -778,6 +821,7 @@ begin
 end
 $$;
 
+-- outbox_place draws the next place in a lane and answers the one before it (-1: none is known) and it. It is outbox_take (00004) for one place.
 CREATE FUNCTION public.outbox_place(held smallint) RETURNS bigint[]
     LANGUAGE plpgsql SECURITY DEFINER
     AS $$
@@ -788,6 +832,10 @@ begin
 end
 $$;
 
+-- outbox_rotate makes the partition of the ids being drawn and the one after it, goes on to the next when the present one is a day old, and drops those of which
+-- the newest row is `keep` old and all are published, that is, not after `published` (the relay's cursor, one id per lane, lane 0
+-- first; null: drop nothing). It answers how many it made and dropped. It never waits long for a lock: what it could not do it does the next time.
+-- Only the relay may let it drop: others see no rows, and to them every partition would look published.
 CREATE FUNCTION public.outbox_rotate(keep interval, published bigint[], OUT made integer, OUT dropped integer) RETURNS record
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'public', 'pg_temp'
@@ -844,6 +892,8 @@ begin
 end
 $_$;
 
+-- outbox_take draws n places in a lane and answers the one taken before them (-1: none is known) and them. Call it while holding the lane's lock: then nobody else
+-- takes one. It runs as the owner, for only it may set a register.
 CREATE FUNCTION public.outbox_take(held smallint, n integer) RETURNS bigint[]
     LANGUAGE plpgsql SECURITY DEFINER
     AS $$
@@ -859,6 +909,7 @@ begin
 end
 $$;
 
+-- The people whom a principal stands for.
 CREATE FUNCTION public.people_of(principal uuid, is_group boolean) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -874,6 +925,7 @@ CREATE FUNCTION public.people_of(principal uuid, is_group boolean) RETURNS TABLE
    WHERE (public.own(people.workspace_id) AND (people_of.principal = (current_setting('noteworks.workspace_id'::text))::uuid) AND (people.name_version > 0) AND (NOT people.deleted) AND (NOT people.guest));
 END;
 
+-- The children that a public link shows with their parent.
 CREATE FUNCTION public.published_children(parent uuid) RETURNS TABLE(id uuid, title text, updated_at timestamp with time zone, "position" bigint)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -890,6 +942,7 @@ CREATE FUNCTION public.published_children(parent uuid) RETURNS TABLE(id uuid, ti
    WHERE (public.own(p.workspace_id) AND (p.parent_id = published_children.parent) AND (NOT p.restricted));
 END;
 
+-- The people with a role in a note, once for each of their principals.
 CREATE FUNCTION public.readers_of(note uuid) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -919,6 +972,9 @@ begin
 end
 $$;
 
+-- repair_deleted_notes mends what earlier releases left of deleted notes, here and when their archives
+-- are restored. It retires the ids that rows still name. A file of such a note goes to a note that
+-- shows it. So does a file that is older than its note, because that note has taken a deleted one's id.
 CREATE FUNCTION public.repair_deleted_notes() RETURNS void
     LANGUAGE sql
     AS $$
@@ -940,6 +996,10 @@ CREATE FUNCTION public.repair_deleted_notes() RETURNS void
 			and n.created_at < f.created_at + interval '1 minute');
 $$;
 
+-- Pods of earlier releases may still run. The tables that they read stay, empty, and so does the column
+-- notes.access_version. Each statement on them fails while it is planned, with the state of a server
+-- that is starting. Those pods then answer 503 and leave events to the new ones. Without the tables they
+-- would answer 500 and give events up.
 CREATE FUNCTION public.retired() RETURNS boolean
     LANGUAGE plpgsql IMMUTABLE
     AS $$
@@ -967,6 +1027,7 @@ CREATE FUNCTION public.river_job_state_in_bitmask(bitmask bit, state public.rive
 	end = 1
 $$;
 
+-- Those of the notes whose parent the person does not see. Such a note begins a scope.
 CREATE FUNCTION public.tops_of(person uuid, owned boolean DEFAULT NULL::boolean) RETURNS TABLE(note_id uuid, "position" bigint)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -984,6 +1045,7 @@ CREATE FUNCTION public.tops_of(person uuid, owned boolean DEFAULT NULL::boolean)
             FROM public.roles_in(top.parent_id, tops_of.person) roles_in(principal_id, role)) IS NULL));
 END;
 
+-- The selected children of a note, or the notes at the top, in their order.
 CREATE FUNCTION public.siblings_of(person uuid, selection jsonb) RETURNS TABLE(note_id uuid, "position" bigint)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -1041,6 +1103,7 @@ CREATE TABLE public.tasks (
 
 ALTER TABLE ONLY public.tasks FORCE ROW LEVEL SECURITY;
 
+-- A task as a person sees it. All zeros are the assignee of an unassigned task.
 CREATE FUNCTION public.task_at(note uuid, line_number integer, person uuid) RETURNS TABLE(note_id uuid, title text, latest integer, version integer, line integer, checksum text, heading text, text text, done boolean, cancelled boolean, markdown text, parent text, due text, role smallint, assignees jsonb)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
@@ -1103,6 +1166,7 @@ CREATE TABLE public.access_requests (
 
 ALTER TABLE ONLY public.access_requests FORCE ROW LEVEL SECURITY;
 
+-- Retired: it is empty, and only keeps old releases out.
 CREATE TABLE public.chores (
     workspace_id uuid NOT NULL,
     id uuid NOT NULL,
@@ -1201,6 +1265,7 @@ CREATE TABLE public.grants (
 
 ALTER TABLE ONLY public.grants FORCE ROW LEVEL SECURITY;
 
+-- Retired: it is empty, and only keeps old releases out.
 CREATE TABLE public.group_members (
     workspace_id uuid NOT NULL,
     group_id uuid NOT NULL,
@@ -1247,6 +1312,7 @@ CREATE TABLE public.inbox_mark (
 )
 WITH (fillfactor='50');
 
+-- Retired: it is empty, and only keeps old releases out.
 CREATE TABLE public.note_access (
     workspace_id uuid NOT NULL,
     note_id uuid NOT NULL,
@@ -1300,6 +1366,7 @@ CREATE TABLE public.note_files (
 
 ALTER TABLE ONLY public.note_files FORCE ROW LEVEL SECURITY;
 
+-- Retired: it is empty, and only keeps old releases out.
 CREATE TABLE public.note_groups (
     workspace_id uuid NOT NULL,
     note_id uuid NOT NULL,

@@ -9,5 +9,5 @@ import (
 
 func TestTheSchemaFileShowsTheResultOfTheMigrations(t *testing.T) {
 	t.Parallel()
-	pgtest.New(t, server.Migrations()...).RequireSchema(t, "../schema.sql")
+	pgtest.New(t, server.Migrations()...).RequireSchema(t, "../schema.sql", server.Migrations()...)
 }
