@@ -29,6 +29,7 @@ func TestADocumentWaitsOnlyWhileSomebodyTypesInItsBody(t *testing.T) {
 		"another title":    {func(n *index.Note) { n.Title = "Other" }, false},
 		"a tag":            {func(n *index.Note) { n.Tags = []string{"new"} }, false},
 		"a comment":        {func(n *index.Note) { n.Comments = []string{"Hm"} }, false},
+		"a link":           {func(n *index.Note) { n.Body += " [Plan](/n/" + string(n.ID) + ")" }, false},
 		"another language": {func(n *index.Note) { n.Languages = "fr" }, false},
 		"an old document": {func(n *index.Note) {
 			w.db.Exec(t, "update note_search set at = at - interval '31 s' where note_id = $1", string(n.ID))

@@ -3,6 +3,7 @@ package search
 import (
 	"fmt"
 	"hash/fnv"
+	"regexp"
 	"time"
 
 	"gorm.io/gorm"
@@ -19,7 +20,8 @@ const (
 	typingPause = 2 * time.Second
 	// maxStaleness is how long a document may stay as it is meanwhile.
 	maxStaleness = 30 * time.Second
-	// lookAgain is longer than the indexer's interval during typing, so that mostly a further change comes first.
+	// lookAgain counts from the last key. It is longer than the indexer's interval during typing, so that mostly a
+	// further change comes first.
 	lookAgain = 4 * time.Second
 )
 
@@ -73,19 +75,24 @@ select workspace_id, note_id, now() + make_interval(secs => :'seconds') from pos
 // postponeDocument marks a note for later if only its body has changed, and somebody is still typing in it.
 // Writing a document costs many times as much as the keystrokes do.
 func postponeDocument(tx *gorm.DB, n *index.Note) (bool, error) {
-	if !n.IsEdited || time.Since(n.At).Abs() > typingPause {
+	pause := time.Since(n.At).Abs()
+	if !n.IsEdited || pause > typingPause {
 		return false, nil
 	}
 	marks, err := postgres.Exec(tx, advanceVersion, postgres.Named{
 		"note": n.ID, "version": n.Version, "frame": frameOf(n),
-		"oldest": n.At.Add(-maxStaleness), "seconds": lookAgain.Seconds(),
+		"oldest": n.At.Add(-maxStaleness), "seconds": (lookAgain - pause).Seconds(),
 	})
 	return marks > 0, err
 }
 
-// frameOf returns a hash of all that a document is made of, except for the body.
+// noteAddress matches what the document needs for backlinks.
+var noteAddress = regexp.MustCompile(`/n/[0-9a-fA-F-]{36}`)
+
+// frameOf returns a hash of all that a document is made of, except for the body's words.
 func frameOf(n *index.Note) int64 {
 	sum := fnv.New64a()
-	_, _ = fmt.Fprintf(sum, "%q %q %q %q", n.Languages, n.Title, n.Tags, n.Comments) // a hash takes everything
+	links := noteAddress.FindAllString(n.Body, -1)
+	_, _ = fmt.Fprintf(sum, "%q %q %q %q %q", n.Languages, n.Title, n.Tags, n.Comments, links) // a hash takes everything
 	return int64(sum.Sum64() >> 1)
 }
