@@ -21,7 +21,7 @@ func write(path, workload string, r *measure.Result) error {
 	if err != nil {
 		return err
 	}
-	doc, err = report.Between(doc, "machine", report.Wrapped("Each table is from one run of its workload. "+machine()))
+	doc, err = report.Between(doc, "machine", report.Wrapped(machine()))
 	if err != nil {
 		return err
 	}
