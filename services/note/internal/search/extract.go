@@ -93,6 +93,6 @@ var noteAddress = regexp.MustCompile(`/n/[0-9a-fA-F-]{36}`)
 func frameOf(n *index.Note) int64 {
 	sum := fnv.New64a()
 	links := noteAddress.FindAllString(n.Body, -1)
-	_, _ = fmt.Fprintf(sum, "%q %q %q %q %q", n.Languages, n.Title, n.Tags, n.Comments, links) // a hash takes everything
+	_, _ = fmt.Fprintf(sum, "%q %q %q %q %q", n.Languages, n.Title, n.Tags, n.Comments, links) // it cannot fail
 	return int64(sum.Sum64() >> 1)
 }

@@ -49,7 +49,7 @@ func (m *merger) checkWithheld(t typed, change edit.Change, body string, unseen 
 	if len(unseen) == 0 {
 		return spans, err
 	}
-	concurrent := withheld.Concurrent{Change: change, Before: m.Note.Body, After: body}
+	concurrent := withheld.Concurrent{Author: string(t.By), Change: change, Before: m.Note.Body, After: body}
 	for _, v := range unseen {
 		concurrent.Missed = append(concurrent.Missed, v.Edits...)
 	}

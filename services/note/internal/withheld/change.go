@@ -49,13 +49,15 @@ func compare(before string, c edit.Change, after string) difference {
 		return d
 	}
 	d.after, d.changed = divide(after), map[markdown.Range]bool{}
-	left := map[string]int{}
+	lost := map[string]int{}
+	for _, r := range d.before.parts {
+		lost[before[r.From:r.To]]++
+	}
 	for _, r := range d.after.parts {
-		left[after[r.From:r.To]]++
+		lost[after[r.From:r.To]]--
 	}
 	for _, r := range d.before.parts {
-		text := before[r.From:r.To]
-		if left[text]--; left[text] < 0 {
+		if lost[before[r.From:r.To]] > 0 { // of equal parts, it may be any
 			d.changed[r] = true
 		}
 	}

@@ -8,18 +8,20 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/frontmatter"
+	"noteworks.dev/services/api/markdown"
 )
 
 // maxPlaces limits the time of a check. Beyond it, the check cannot tell, and assumes the worse.
 const maxPlaces = 64
 
-// fenceLine matches what may be a line of dashes or a view's first line, or their end.
-var fenceLine = regexp.MustCompile("(?m)^[ \t]*-+[ \t]*\r?$|(?:^|[`~])[ \t]*base\\b|\\A(?:a?s)?e\n")
+// fenceLine matches a line of dashes, and the end of such a line or of a view's first one.
+var fenceLine = regexp.MustCompile(`(?m)^[ \t]*--+[ \t]*$|\A(?:-|base|ase|se|e)\n`)
 
 // Concurrent is a typed edit that has missed others. The server does not have the text that its author saw.
 type Concurrent struct {
-	// Missed lead up to Before.
+	// Missed lead up to Before. Those of the Author may have been typed without the others, too.
 	Missed []edit.Edit
+	Author string
 	// Change is the edit after those. It turns Before into After.
 	Change        edit.Change
 	Before, After string
@@ -49,15 +51,30 @@ func (c Concurrent) insertsWhereItWas() bool {
 	})
 }
 
-// mayBeginPart reports whether the edit inserts a key, and also a fence, or deletes what stands above one. Whether that
-// began a part depends on text that others may have changed.
+// mayBeginPart reports whether the author has typed a view, or a key together with its fence, or has deleted what
+// stands above one. Whether that began a part depends on text that others may have changed.
 func (c Concurrent) mayBeginPart() bool {
-	if !strings.ContainsAny(c.Change.Inserted(), ":：") { // most keystrokes end here
+	typed := c.typed()
+	if markdown.MayHaveView(typed) {
+		return true
+	}
+	if !strings.ContainsAny(typed, ":：") { // most keystrokes end here
 		return false
 	}
 	_, end := frontmatter.Withhold(c.Before)
 	top := edit.Length(c.Before[:end])
-	return slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
+	return fenceLine.MatchString(typed) || slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
 		return fenceLine.MatchString(p.Text) || p.From <= top && top < p.To
 	})
+}
+
+// typed returns all that the author has inserted without seeing the others' edits.
+func (c Concurrent) typed() string {
+	var all strings.Builder
+	for _, e := range c.Missed {
+		if e.ActorID == c.Author {
+			all.WriteString(e.Change.Inserted())
+		}
+	}
+	return all.String() + c.Change.Inserted()
 }

@@ -47,18 +47,32 @@ func ways(t *testing.T, base string, c edit.Change) []edit.Edit {
 	return []edit.Edit{{Change: c, Withheld: typed}, {Change: between, Withheld: whole}}
 }
 
-// mergeAfter returns the text after both changes of base, and whether the check lets the second one pass.
-func mergeAfter(t *testing.T, base string, first edit.Edit, second edit.Change) (text string, passes bool) {
+// typeAfter saves pieces one by one at a place of base, for an author who has not seen the missed edit. It returns
+// the text with those that the check lets pass, and whether all have.
+func typeAfter(t *testing.T, base string, missed edit.Edit, at int, pieces ...string) (text string, passes bool) {
 	t.Helper()
-	before, applyErr := first.Change.Apply(base)
-	change, mapErr := second.Map(first.Change, false)
-	after, err := change.Apply(before)
-	if err := errors.Join(applyErr, mapErr, err); err != nil {
+	text, err := missed.Change.Apply(base)
+	if err != nil {
 		t.Fatal(err)
 	}
-	_, refusal := withheld.CheckTyped(before, change, after, false)
-	concurrent := withheld.Concurrent{Missed: []edit.Edit{first}, Change: change, Before: before, After: after}
-	return after, refusal == nil && !concurrent.MayHaveStrayed()
+	saved, unseen := []edit.Edit{missed}, missed.Change
+	for _, piece := range pieces {
+		own := edit.Replace(unseen.Len(), at, at, piece)
+		change, ownErr := own.Map(unseen, false)
+		next, unseenErr := unseen.Map(own, true)
+		after, err := change.Apply(text)
+		if err := errors.Join(ownErr, unseenErr, err); err != nil {
+			t.Fatal(err)
+		}
+		spans, refusal := withheld.CheckTyped(text, change, after, false)
+		concurrent := withheld.Concurrent{Missed: saved, Author: "ann", Change: change, Before: text, After: after}
+		if refusal != nil || concurrent.MayHaveStrayed() {
+			return text, false
+		}
+		saved = append(saved, edit.Edit{ActorID: "ann", Change: change, Withheld: spans})
+		text, unseen, at = after, next, at+len(piece)
+	}
+	return text, true
 }
 
 func TestNoMissedEditMakesPublicWhatWasWithheldForItsAuthor(t *testing.T) {
@@ -66,25 +80,31 @@ func TestNoMissedEditMakesPublicWhatWasWithheldForItsAuthor(t *testing.T) {
 	const block = "---\na: 1\n---\n"
 	// The author types what stands between the bars.
 	for _, shape := range []string{
-		"|---\nPay: Z\n---\n|Text", "---\n|Pay: Z\n|\nText", "---\n|Pay: Z\n|---\nText", "---\nHi\n\n|Pay: Z\n|---\nText",
-		"---\nPay|: Z|\n---\n", "--|-\nPay: Z\n|\nText", "-|--\nPay: Z\n|\nText", "\n\n|---\nPay: Z\n---\n|",
+		"|---\nPay: Z\n---\n|Text", "---\n|Pay: Z\n|\nText", "---\n|Pay: Z\n|---\nText", "---\nPay|: Z|\n---\n",
+		"---\nHi\n\n|Pay: Z\n|---\nText", "--|-\nPay: Z\n|\nText", "-|--\nPay: Z\n|\nText", "\n\n|---\nPay: Z\n---\n|",
 		"---\nHi\n\nText\n|Pay: Z\n---\n|", "---\nPay: |Z|\n---\nText", "----\nPay: 5\n|Z\n|\nText",
 		block + "|---\nPay: Z\n---\n|Text", block + "---\n|Pay: Z\n|---\nText", block + "|Pay: Z\n|---\nText",
-		block + "|Pay: Z\n---\n|Text", block + "\n|---\nPay: Z\n|\nText", "---\nHi\n---\n|---\nPay: Z\n---\n|Text",
-		"Hi\n|```base\nlimit: Z\n```\n|Text", "Hi\n```|base\nlimit: Z|\n```\nText", "Hi\n```base\n|limit: Z\n|```\nText",
-		"Hi\n```base\nlimit: |Z|\n```\n", "```\na\n```\nHi\n|```base\nlimit: Z\n```\n|", "> ```base\n> a: |Z|\n> ```\n",
-		"- Hi\n\n|    ```base\n    limit: Z\n    ```\n|", "```bas|e\nlimit: Z|\n```\n",
+		block + "\n|---\nPay: Z\n|\nText", "---\nHi\n---\n|---\nPay: Z\n---\n|Text",
+		"Hi\n|```base\nlimit: Z\n```\n|Text", "Hi\n```|base\nlimit: Z|\n```\nText", "Hi\n|```base\nZ\n```\n|",
+		"Hi\n```base\n|limit: Z\n|```\nText", "Hi\n```base\nlimit: |Z|\n```\n", "> ```base\n> a: |Z|\n> ```\n",
+		"```\na\n```\nHi\n|```base\nlimit: Z\n```\n|", "- Hi\n\n|    ```base\n    limit: Z\n    ```\n|",
+		"```bas|e\nlimit: Z|\n```\n", "```base\n|limit: Z\n|```\nB\n```base\n```\n", block + "|Pay: Z\n---\n|Text",
 	} {
-		pieces := strings.Split(shape, "|")
-		base, at := pieces[0]+pieces[2], len(pieces[0])
-		if isPublic(strings.Join(pieces, "")) {
+		around := strings.Split(shape, "|")
+		base, at := around[0]+around[2], len(around[0])
+		if isPublic(strings.Join(around, "")) {
 			t.Fatalf("%q is not withheld for its author", shape)
+		}
+		paces := [][]string{{around[1]}}
+		if upTo, _, _ := strings.Cut(around[1], secret); !isPublic(around[0] + upTo + secret + around[2]) {
+			paces = append(paces, strings.Split(around[1], ""))
 		}
 		for other := range editsOf(base) {
 			for _, missed := range ways(t, base, other) {
-				text, passes := mergeAfter(t, base, missed, edit.Replace(len(base), at, at, pieces[1]))
-				if passes && isPublic(text) {
-					t.Errorf("%q becomes %q", shape, text)
+				for _, pieces := range paces {
+					if text, _ := typeAfter(t, base, missed, at, pieces...); isPublic(text) {
+						t.Errorf("%q in %d pieces becomes %q", shape, len(pieces), text)
+					}
 				}
 			}
 		}
@@ -97,9 +117,9 @@ func TestTypingInTheProsePassesWhateverIsTypedThere(t *testing.T) {
 	for _, above := range []string{"Title\n", "---\na: 1\n---\nTitle\n", "---\nHi\n---\nTitle\n"} {
 		base := above + prose
 		for at := len(above); at < len(base); at++ {
-			for _, typed := range []string{"a", ":", "\n", "Ben: yes"} {
+			for _, typed := range []string{"a", ":", "\n", "Ben: yes", "Todo:\n- ", "base: x", "e\n"} {
 				deletion := ways(t, base, edit.Replace(len(base), at, at+1, ""))[0]
-				if text, passes := mergeAfter(t, base, deletion, edit.Replace(len(base), at, at, typed)); !passes {
+				if text, passes := typeAfter(t, base, deletion, at, typed); !passes {
 					t.Errorf("%q is refused", text)
 				}
 			}

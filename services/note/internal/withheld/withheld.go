@@ -3,6 +3,7 @@
 package withheld
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -100,6 +101,8 @@ func lostPairs(lost map[string]bool, stillHidden string) (all []pair) {
 	return all
 }
 
+var likeFence = regexp.MustCompile("--|``|~~~")
+
 // hasSamePair finds a name with its value among other words or marks, or with any value beside a fence.
 func hasSamePair(lost []pair, gained map[string]bool) bool {
 	var letters, names strings.Builder
@@ -107,7 +110,7 @@ func hasSamePair(lost []pair, gained map[string]bool) bool {
 	for line := range gained {
 		letters.WriteString(lettersOf(line) + "\n")
 		names.WriteString(pairOf(line).name + "\n")
-		hasFence = hasFence || strings.Contains(line, "--")
+		hasFence = hasFence || likeFence.MatchString(line)
 	}
 	return slices.ContainsFunc(lost, func(p pair) bool {
 		return p.value != "" && strings.Contains(letters.String(), p.name+p.value) ||

@@ -23,6 +23,7 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		"the only colon is deleted":     {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
 		"an empty line in a section":    {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
 		"a view's fence is broken":      {view, view[1:], true},
+		"the same, with another limit":  {"```base\nlimit: 5\n```\n", "```bas\nlimit: 6\n```\n", true},
 		"a view becomes other code":     {view, "```\n" + view, true},
 		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
 		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
