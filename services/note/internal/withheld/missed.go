@@ -14,8 +14,12 @@ import (
 // maxPlaces limits the time of a check. Beyond it, the check cannot tell, and assumes the worse.
 const maxPlaces = 64
 
-// fenceLine matches a line of dashes, and the end of such a line or of a view's first one.
-var fenceLine = regexp.MustCompile(`(?m)^[ \t]*--+[ \t]*$|\A(?:-|base|ase|se|e)\n`)
+var (
+	// dashes matches a line of them, or its end.
+	dashes = regexp.MustCompile(`(?m)^[ \t]*--+[ \t]*$|\A-\n`)
+	// endOfViewFence matches the rest of a view's first line, and a letter below it.
+	endOfViewFence = regexp.MustCompile("\\A(?:[`~]*base|ase|se|e)\n+.")
+)
 
 // Concurrent is a typed edit that has missed others. The server does not have the text that its author saw.
 type Concurrent struct {
@@ -55,7 +59,7 @@ func (c Concurrent) insertsWhereItWas() bool {
 // stands above one. Whether that began a part depends on text that others may have changed.
 func (c Concurrent) mayBeginPart() bool {
 	typed := c.typed()
-	if markdown.MayHaveView(typed) {
+	if markdown.MayHaveView(typed) || endOfViewFence.MatchString(typed) && strings.Contains(c.Before, "``") {
 		return true
 	}
 	if !strings.ContainsAny(typed, ":：") { // most keystrokes end here
@@ -63,10 +67,12 @@ func (c Concurrent) mayBeginPart() bool {
 	}
 	_, end := frontmatter.Withhold(c.Before)
 	top := edit.Length(c.Before[:end])
-	return fenceLine.MatchString(typed) || slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
-		return fenceLine.MatchString(p.Text) || p.From <= top && top < p.To
+	return isFence(typed) || slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
+		return isFence(p.Text) || p.From <= top && top < p.To
 	})
 }
+
+func isFence(text string) bool { return dashes.MatchString(text) || endOfViewFence.MatchString(text) }
 
 // typed returns all that the author has inserted without seeing the others' edits.
 func (c Concurrent) typed() string {

@@ -89,6 +89,7 @@ func TestNoMissedEditMakesPublicWhatWasWithheldForItsAuthor(t *testing.T) {
 		"Hi\n```base\n|limit: Z\n|```\nText", "Hi\n```base\nlimit: |Z|\n```\n", "> ```base\n> a: |Z|\n> ```\n",
 		"```\na\n```\nHi\n|```base\nlimit: Z\n```\n|", "- Hi\n\n|    ```base\n    limit: Z\n    ```\n|",
 		"```bas|e\nlimit: Z|\n```\n", "```base\n|limit: Z\n|```\nB\n```base\n```\n", block + "|Pay: Z\n---\n|Text",
+		"Hi\n``|`base\nlimit: Z|\n",
 	} {
 		around := strings.Split(shape, "|")
 		base, at := around[0]+around[2], len(around[0])

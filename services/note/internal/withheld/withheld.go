@@ -103,17 +103,21 @@ func lostPairs(lost map[string]bool, stillHidden string) (all []pair) {
 
 var likeFence = regexp.MustCompile("--|``|~~~")
 
-// hasSamePair finds a name with its value among other words or marks, or with any value beside a fence.
+// hasSamePair finds a name with its value among other words or marks, the value behind another name, or the name
+// with any value beside a fence.
 func hasSamePair(lost []pair, gained map[string]bool) bool {
 	var letters, names strings.Builder
-	hasFence := false
+	hasFence, isValue := false, map[string]bool{}
 	for line := range gained {
 		letters.WriteString(lettersOf(line) + "\n")
 		names.WriteString(pairOf(line).name + "\n")
+		if colon := strings.LastIndex(line, ":"); colon >= 0 {
+			isValue[lettersOf(line[colon:])] = true
+		}
 		hasFence = hasFence || likeFence.MatchString(line)
 	}
 	return slices.ContainsFunc(lost, func(p pair) bool {
-		return p.value != "" && strings.Contains(letters.String(), p.name+p.value) ||
+		return p.value != "" && (isValue[p.value] || strings.Contains(letters.String(), p.name+p.value)) ||
 			hasFence && strings.Contains(names.String(), p.name+"\n")
 	})
 }

@@ -26,6 +26,7 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		"the same, with another limit":  {"```base\nlimit: 5\n```\n", "```bas\nlimit: 6\n```\n", true},
 		"a view becomes other code":     {view, "```\n" + view, true},
 		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
+		"a name loses its beginning":    {block, "Hi y: 5\n---\n", true},
 		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
 		"a view's first line is joined": {view, "```base filters: Client == \"Acme\"\n```\n", true},
 		"only the value is left":        {"---\nPay: 50\n---\n", "50\n---\n", true},
