@@ -3,6 +3,7 @@ package typing
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"noteworks.dev/services/api/edit"
@@ -49,7 +50,7 @@ func (m *merger) checkWithheld(t typed, change edit.Change, body string, unseen 
 	if len(unseen) == 0 {
 		return spans, err
 	}
-	concurrent := withheld.Concurrent{Author: string(t.By), Change: change, Before: m.Note.Body, After: body}
+	concurrent := withheld.Concurrent{Earlier: m.typedBefore(t), Change: change, Before: m.Note.Body, After: body}
 	for _, v := range unseen {
 		concurrent.Missed = append(concurrent.Missed, v.Edits...)
 	}
@@ -60,6 +61,17 @@ func (m *merger) checkWithheld(t typed, change edit.Change, body string, unseen 
 		return nil, withheld.ErrWouldShow
 	}
 	return spans, err
+}
+
+// typedBefore returns what t's editor has inserted since the version on its screen.
+func (m *merger) typedBefore(t typed) string {
+	var all strings.Builder
+	for _, e := range m.earlier(t) {
+		if e.IsSeen {
+			all.WriteString(e.Change.Inserted())
+		}
+	}
+	return all.String()
 }
 
 func changesText(v edit.Version) bool {

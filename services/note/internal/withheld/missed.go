@@ -23,9 +23,10 @@ var (
 
 // Concurrent is a typed edit that has missed others. The server does not have the text that its author saw.
 type Concurrent struct {
-	// Missed lead up to Before. Those of the Author may have been typed without the others, too.
+	// Missed lead up to Before.
 	Missed []edit.Edit
-	Author string
+	// Earlier is what the author has inserted before this edit, and also without seeing the others.
+	Earlier string
 	// Change is the edit after those. It turns Before into After.
 	Change        edit.Change
 	Before, After string
@@ -58,7 +59,7 @@ func (c Concurrent) insertsWhereItWas() bool {
 // mayBeginPart reports whether the author has typed a view, or a key together with its fence, or has deleted what
 // stands above one. Whether that began a part depends on text that others may have changed.
 func (c Concurrent) mayBeginPart() bool {
-	typed := c.typed()
+	typed := c.Earlier + c.Change.Inserted()
 	if markdown.MayHaveView(typed) || endOfViewFence.MatchString(typed) && strings.Contains(c.Before, "``") {
 		return true
 	}
@@ -73,14 +74,3 @@ func (c Concurrent) mayBeginPart() bool {
 }
 
 func isFence(text string) bool { return dashes.MatchString(text) || endOfViewFence.MatchString(text) }
-
-// typed returns all that the author has inserted without seeing the others' edits.
-func (c Concurrent) typed() string {
-	var all strings.Builder
-	for _, e := range c.Missed {
-		if e.ActorID == c.Author {
-			all.WriteString(e.Change.Inserted())
-		}
-	}
-	return all.String() + c.Change.Inserted()
-}

@@ -56,7 +56,7 @@ func typeAfter(t *testing.T, base string, missed edit.Edit, at int, pieces ...st
 		t.Fatal(err)
 	}
 	saved, unseen := []edit.Edit{missed}, missed.Change
-	for _, piece := range pieces {
+	for i, piece := range pieces {
 		own := edit.Replace(unseen.Len(), at, at, piece)
 		change, ownErr := own.Map(unseen, false)
 		next, unseenErr := unseen.Map(own, true)
@@ -65,11 +65,12 @@ func typeAfter(t *testing.T, base string, missed edit.Edit, at int, pieces ...st
 			t.Fatal(err)
 		}
 		spans, refusal := withheld.CheckTyped(text, change, after, false)
-		concurrent := withheld.Concurrent{Missed: saved, Author: "ann", Change: change, Before: text, After: after}
+		concurrent := withheld.Concurrent{Missed: saved, Change: change, Before: text, After: after}
+		concurrent.Earlier = strings.Join(pieces[:i], "")
 		if refusal != nil || concurrent.MayHaveStrayed() {
 			return text, false
 		}
-		saved = append(saved, edit.Edit{ActorID: "ann", Change: change, Withheld: spans})
+		saved = append(saved, edit.Edit{Change: change, Withheld: spans})
 		text, unseen, at = after, next, at+len(piece)
 	}
 	return text, true

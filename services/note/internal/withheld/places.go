@@ -17,7 +17,7 @@ func (d difference) places(edits []edit.Part) []edit.Span {
 	all := d.changedParts(edits)
 	if end := d.changedKeyless(edits, all); end > 0 {
 		all = slices.DeleteFunc(all, func(s edit.Span) bool { return s.To <= end })
-		all = slices.Insert(all, 0, edit.Span{From: 0, To: end})
+		all = slices.Insert(all, 0, edit.Span{From: 1, To: end}) // what is typed before the dashes is public
 	}
 	if len(all) > maxSpans {
 		all[maxSpans-1].To = all[len(all)-1].To
