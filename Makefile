@@ -263,13 +263,15 @@ test-upgrade: $(POSTGRES) .tools/postgres-17/version ## Data of an earlier major
 	@$(say) 'PostgreSQL of an earlier version'
 	@$(call go_test,upgrade,-tags $(TAGS)$(comma)upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST) ./services/internal/embeddedpg)
 
-# Three tests that are left out need version 15 for their set-up. The last finds that 14 lets every role create tables.
+# Three tests that are left out need version 15 for their set-up. The fourth finds that 14 lets every role create tables,
+# and the last that it prints functions differently.
 .PHONY: test-oldest-postgres
 test-oldest-postgres: export NOTEWORKS_TEST_POSTGRES_DIR := $(CURDIR)/.tools/postgres-14
 test-oldest-postgres: .tools/postgres-14/version ## The database tests on the oldest PostgreSQL, and pg_dump; needs micromamba
 	@$(say) 'the oldest PostgreSQL'
 	@$(call go_test,dump,-tags $(TAGS)$(comma)upgrade -count=1 -run TooOld\|TheManuals ./services/internal/pg ./services/systemtest)
-	@$(call go_test,oldest,-short -count=1 -skip ASortOrder\|AClientThatLeaves\|TheCostOfAWrite\|TheServicesRoleMayUse \
+	@$(call go_test,oldest,-short -count=1 \
+		-skip ASortOrder\|AClientThatLeaves\|TheCostOfAWrite\|TheServicesRoleMayUse\|TheSchemaFile \
 		$(addprefix ./services/,note/server user/server $(addprefix internal/,pg migration outbox inbox job pgcopy)))
 
 .PHONY: test-proxies
