@@ -11,20 +11,10 @@ import (
 )
 
 // Check returns the places of a text at which an edit changes what is withheld. Without mayShow, it returns
-// ErrWouldShow if withheld lines become public.
+// ErrWouldShow if the change keeps a withheld letter and shows it, or moves a withheld line or value.
 func Check(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
 	d := compare(before, c, after)
-	if len(d.changed) > 0 && !mayShow && shown(d.before, d.after) {
-		return nil, ErrWouldShow
-	}
-	return d.places(c.Parts()), nil
-}
-
-// CheckTyped is Check for a typed change. Its positions are exact, so it may not show even one withheld letter.
-func CheckTyped(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
-	d := compare(before, c, after)
 	if len(d.changed) > 0 && !mayShow {
-		// The lines tell what the positions cannot: text that is deleted, and inserted elsewhere.
 		if uncovers(c, d.before.letters(), d.after.letters()) || shown(d.before, d.after) {
 			return nil, ErrWouldShow
 		}

@@ -68,9 +68,11 @@ func (c Concurrent) mayBeginPart() bool {
 	}
 	_, end := frontmatter.Withhold(c.Before)
 	top := edit.Length(c.Before[:end])
-	return isFence(typed) || slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
-		return isFence(p.Text) || p.From <= top && top < p.To
+	return mayBeFence(typed) || slices.ContainsFunc(c.Change.Parts(), func(p edit.Part) bool {
+		return mayBeFence(p.Text) || p.From <= top && top < p.To
 	})
 }
 
-func isFence(text string) bool { return dashes.MatchString(text) || endOfViewFence.MatchString(text) }
+func mayBeFence(text string) bool {
+	return dashes.MatchString(text) || endOfViewFence.MatchString(text)
+}

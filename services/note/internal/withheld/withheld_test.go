@@ -18,36 +18,66 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		before, after string
 		isShown       bool
 	}{
-		"text above the properties":     {block, "Hi\n" + block, true},
-		"the same, with a new value":    {block, "Hi\n---\nPay: 6\n---\n", true},
-		"the only colon is deleted":     {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
-		"an empty line in a section":    {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
-		"a view's fence is broken":      {view, view[1:], true},
-		"the same, with another limit":  {"```base\nlimit: 5\n```\n", "```bas\nlimit: 6\n```\n", true},
-		"a view becomes other code":     {view, "```\n" + view, true},
-		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
-		"a name loses its beginning":    {block, "Hi y: 5\n---\n", true},
-		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
-		"a view's first line is joined": {view, "```base filters: Client == \"Acme\"\n```\n", true},
-		"only the value is left":        {"---\nPay: 50\n---\n", "50\n---\n", true},
-		"a footnote loses its view":     {"T[^a]\n\n[^a]: N\n\n" + indented, "T[^a]\n\n[^a] N\n\n" + indented, true},
-		"one letter replaces all":       {"---\nGrade: A\n---\n", "A", false},
-		"a line is cut":                 {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
-		"a name is used anew":           {block, "Pay: ask Ben", false},
-		"a tag becomes a heading":       {"---\ntags:\n  - Plan\n---\n", "# Plan", false},
-		"a list is joined":              {"---\nTo:\n  - Acme\n---\n", "--- To: - Acme ---", true},
-		"the text names the old value":  {block, "---\nPay: 6\n---\nPay 5 was too little.", false},
-		"typing beside a view":          {view + "Some text", view + "Some more text", false},
-		"a property changes":            {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
-		"the properties are deleted":    {block + "Pay: 5", "Pay: 5", false},
-		"the text repeats a property":   {block, block + "Pay: 5", false},
-		"a view is moved":               {view + "Text\n", "Text\n" + view, false},
-		"a view is deleted":             {view + "Text", "Text", false},
-		"nothing was withheld":          {"Text", "Text\n" + block, false},
+		"text above the properties":      {block, "Hi\n" + block, true},
+		"the same, with a new value":     {block, "Hi\n---\nPay: 6\n---\n", true},
+		"the only colon is deleted":      {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
+		"an empty line in a section":     {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
+		"a view's fence is broken":       {view, view[1:], true},
+		"the same, with another limit":   {"```base\nlimit: 5\n```\n", "```bas\nlimit: 6\n```\n", true},
+		"a view becomes other code":      {view, "```\n" + view, true},
+		"a line gets a beginning":        {block, "Hi Pay: 5\n---\n", true},
+		"a name loses its beginning":     {block, "Hi y: 5\n---\n", true},
+		"each line is wrapped":           {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
+		"a view's first line is joined":  {view, "```base filters: Client == \"Acme\"\n```\n", true},
+		"only the value is left":         {"---\nPay: 50\n---\n", "50\n---\n", true},
+		"a footnote loses its view":      {"T[^a]\n\n[^a]: N\n\n" + indented, "T[^a]\n\n[^a] N\n\n" + indented, true},
+		"a value of one letter is left":  {"---\nGrade: A\n---\n", "A", true},
+		"the same, below a new fence":    {"---\nPay: Z\n---\nT", "---\na: 1\n---\n Z\n---\nT", true},
+		"a value's last letter is left":  {"---\nPay: Zed\n---\nT", "d\n---\nT", true},
+		"an item moves, and grows":       {"---\ntags:\n  - Zed\n---\nT\n", "---\ntags:\n---\n- Zed x\nT\n", true},
+		"a value moves from its name":    {"---\nTo: Acme Ltd\n---\nT", "---\nTo:\n---\nT, ltd (acme)", true},
+		"a new fence cuts a value off":   {"---\nTo: Zed\n---\nT", "---\nTo: a\n---\nZed x\n---\nT", true},
+		"a value moves among Japanese":   {"---\n担当: 田中\n---\n文", "文は田中です", true},
+		"a tag goes, and its word stays": {"---\ntags:\n  - plan\n---\nThe plan", "The plan is good", false},
+		"a new text shares a word":       {"---\nAbout: the merger\n---\nT", "Read the news", false},
+		"a date moves on":                {"---\nOn: 2027-01-03\n---\n", "---\nOn: 2027-01-04\n---\nSince 2027-01-03", false},
+		"a line is cut":                  {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
+		"a name is used anew":            {block, "Pay: ask Ben", false},
+		"a tag becomes a heading":        {"---\ntags:\n  - Plan\n---\n", "# Plan", true},
+		"a list is joined":               {"---\nTo:\n  - Acme\n---\n", "--- To: - Acme ---", true},
+		"the text names the old value":   {block, "---\nPay: 6\n---\nPay 5 was too little.", false},
+		"typing beside a view":           {view + "Some text", view + "Some more text", false},
+		"a property changes":             {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
+		"the properties are deleted":     {block + "Pay: 5", "Pay: 5", false},
+		"the text repeats a property":    {block, block + "Pay: 5", false},
+		"a view is moved":                {view + "Text\n", "Text\n" + view, false},
+		"a view is deleted":              {view + "Text", "Text", false},
+		"nothing was withheld":           {"Text", "Text\n" + block, false},
 	} {
 		_, err := withheld.Check(c.before, edit.Between(c.before, c.after), c.after, false)
 		if errors.Is(err, withheld.ErrWouldShow) != c.isShown {
 			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+func TestNoWholeTextShowsAValueByOneOrTwoReplacements(t *testing.T) {
+	t.Parallel()
+	for _, before := range []string{
+		"---\nPay: Z\n---\nT", "---\nto:\n- Z\n---\nT\n", "--\na: 1\nZ\n\nT", "T\n```base\nb: Z\n```\n",
+	} {
+		for change := range editsOf(before) {
+			once, err := change.Apply(before)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, after := range []string{once, strings.Replace(once, secret, "y "+secret+" x", 1)} {
+				isWord := slices.Contains(strings.Fields(after), secret)
+				_, err := withheld.Check(before, edit.Between(before, after), after, false)
+				if err == nil && isWord && isPublic(after) {
+					t.Errorf("%q becomes %q", before, after)
+				}
+			}
 		}
 	}
 }
@@ -76,7 +106,7 @@ func TestATypedEditShowsNoLetterOfAWithheldPart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		changed, err := withheld.CheckTyped(text, change, after, false)
+		changed, err := withheld.Check(text, change, after, false)
 		if errors.Is(err, withheld.ErrWouldShow) != c.isRefused || !slices.Equal(changed, c.changed) {
 			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
@@ -97,7 +127,7 @@ func TestATypedEditIsCheckedAmongOtherParts(t *testing.T) {
 	} {
 		at := strings.Index(c.before, c.deleted)
 		change, after := edit.Replace(len(c.before), at, at+1, ""), c.before[:at]+c.before[at+1:]
-		changed, err := withheld.CheckTyped(c.before, change, after, false)
+		changed, err := withheld.Check(c.before, change, after, false)
 		if (err != nil) != c.isRefused || err == nil && len(changed) == 0 {
 			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
