@@ -13,6 +13,7 @@ import { emptyItemLine } from './emptyItems'
 import { formulaAt } from './formulas'
 import { plainSignsAt } from './highlights'
 import { languageOf } from './languages'
+import { Pairing } from './pairing'
 import { markdown as reader } from './render'
 import { foldIn, lineBreakAt, pictureAt } from './tags'
 
@@ -23,12 +24,17 @@ interface View {
   state: StateInline
   /** The ends of the texts of the links that are open. */
   links: number[]
+  pairings: Map<DelimiterType, Pairing>
 }
 
 const views = new WeakMap<InlineContext, View>()
 
 function viewOf(cx: InlineContext): View {
-  const view = views.get(cx) ?? { state: new reader.inline.State(cx.text, reader, {}, []), links: [] }
+  const view = views.get(cx) ?? {
+    state: new reader.inline.State(cx.text, reader, {}, []),
+    links: [],
+    pairings: new Map<DelimiterType, Pairing>(),
+  }
   views.set(cx, view)
   return view
 }
@@ -43,13 +49,15 @@ function endOf(cx: InlineContext, pos: number): number {
 
 /** Adds a run of marks. The reader decides whether it can open and close. */
 function addMarks(cx: InlineContext, from: number, type: DelimiterType, canSplitWord: boolean): number {
-  const { state, links } = viewOf(cx)
+  const { state, links, pairings } = viewOf(cx)
   const end = links.at(-1) ?? 0
   // An end before the marks would make a run of length 0, and the parser would never go on.
   state.posMax = (end > from ? end : cx.end) - cx.offset
   const { can_open, can_close, length } = state.scanDelims(from - cx.offset, canSplitWord)
   state.posMax = cx.text.length
-  return cx.addDelimiter(type, from, from + length, can_open, can_close)
+  if (!pairings.has(type)) pairings.set(type, new Pairing())
+  const { opens, closes } = pairings.get(type)!.add(length, { opens: can_open, closes: can_close })
+  return cx.addDelimiter(type, from, from + length, opens, closes)
 }
 
 const emphasis: InlineParser = {
