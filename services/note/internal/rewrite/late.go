@@ -119,7 +119,7 @@ func checkOwn(actor note.Actor, base string, edits []edit.Edit, text string) (er
 			return err
 		}
 	}
-	_, err = withheld.Check(base, all, text, false)
+	_, err = withheld.CheckTyped(base, all, text, false)
 	return err
 }
 

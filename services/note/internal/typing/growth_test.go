@@ -20,7 +20,7 @@ func BenchmarkGrowth(b *testing.B) {
 		},
 		"keystroke in properties": func(text string) {
 			before, after := "---\na: 1\n---\n"+text, "---\na: 21\n---\n"+text
-			_, _ = withheld.Check(before, edit.Replace(edit.Length(before), 7, 7, "2"), after, false)
+			_, _ = withheld.CheckTyped(before, edit.Replace(edit.Length(before), 7, 7, "2"), after, false)
 		},
 	})
 }

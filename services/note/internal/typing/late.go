@@ -42,11 +42,11 @@ func (m *merger) isLate(t typed, unseen history.Versions) bool {
 	})
 }
 
-// checkWithheld is withheld.Check for an edit that may have missed others; change and body are t after those.
+// checkWithheld is withheld.CheckTyped for an edit that may have missed others; change and body are t after those.
 // Merged by characters, an edit of withheld text could tear a line, or publish it. So it is late at any age, or is
 // refused if its client cannot handle that.
 func (m *merger) checkWithheld(t typed, change edit.Change, body string, unseen history.Versions) ([]edit.Span, error) {
-	spans, err := withheld.Check(m.Note.Body, change, body, t.MayShowWithheld)
+	spans, err := withheld.CheckTyped(m.Note.Body, change, body, t.MayShowWithheld)
 	if len(unseen) == 0 {
 		return spans, err
 	}

@@ -11,13 +11,25 @@ import (
 )
 
 // Check returns the places of a text at which an edit changes what is withheld. Without mayShow, it returns
-// ErrWouldShow if the change keeps a withheld letter and shows it, or moves a withheld line or value.
+// ErrWouldShow if withheld text becomes public. The change may be the result of comparing two texts.
 func Check(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
+	return check(before, c, after, mayShow, func(d difference) bool {
+		// A comparison of words would keep any word that the texts share.
+		return uncovers(edit.Between(before, after), withoutEndings(d.before.letters()), d.after.letters())
+	})
+}
+
+// CheckTyped is Check for a typed change. Its positions are exact, so it may not show even one withheld letter.
+func CheckTyped(before string, c edit.Change, after string, mayShow bool) ([]edit.Span, error) {
+	return check(before, c, after, mayShow, func(d difference) bool {
+		return uncovers(c, d.before.letters(), d.after.letters())
+	})
+}
+
+func check(before string, c edit.Change, after string, mayShow bool, keeps func(difference) bool) ([]edit.Span, error) {
 	d := compare(before, c, after)
-	if len(d.changed) > 0 && !mayShow {
-		if uncovers(c, d.before.letters(), d.after.letters()) || shown(d.before, d.after) {
-			return nil, ErrWouldShow
-		}
+	if !mayShow && (len(d.changed) > 0 && (keeps(d) || shown(d.before, d.after)) || d.repeatsProperties(c)) {
+		return nil, ErrWouldShow
 	}
 	return d.places(c.Parts()), nil
 }
@@ -52,6 +64,15 @@ func compare(before string, c edit.Change, after string) difference {
 		}
 	}
 	return d
+}
+
+// repeatsProperties reports whether the public text gains a copy of the first withheld section, with its fences.
+func (d difference) repeatsProperties(c edit.Change) bool {
+	if len(d.before.parts) == 0 || d.before.parts[0].From > 0 || !strings.Contains(c.Inserted(), "\n") {
+		return false
+	}
+	section := d.before.text[:d.before.parts[0].To]
+	return lettersOf(section) != "" && strings.Count(d.after.public(), section) > strings.Count(d.before.public(), section)
 }
 
 // isInProse reports whether two texts differ only behind the first letter of one line, which is below the withheld
@@ -93,6 +114,22 @@ func (d divided) letters() []bool {
 		isIn := len(parts) > 0 && parts[0].From <= at && isLetterOrDigit(r)
 		for range utf16.RuneLen(r) {
 			units = append(units, isIn)
+		}
+	}
+	return units
+}
+
+// chanceEnding is how many last letters two words may share by chance.
+const chanceEnding = 3
+
+// withoutEndings unmarks those letters of each word, but never its first.
+func withoutEndings(units []bool) []bool {
+	fromEnd := 0
+	for at := len(units) - 1; at > 0; at-- {
+		if fromEnd++; !units[at] {
+			fromEnd = 0
+		} else if fromEnd <= chanceEnding && units[at-1] {
+			units[at] = false
 		}
 	}
 	return units

@@ -38,7 +38,7 @@ func editsOf(text string) iter.Seq[edit.Change] {
 func ways(t *testing.T, base string, c edit.Change) []edit.Edit {
 	t.Helper()
 	text, err := c.Apply(base)
-	typed, typedErr := withheld.Check(base, c, text, true)
+	typed, typedErr := withheld.CheckTyped(base, c, text, true)
 	between := edit.Between(base, text)
 	whole, wholeErr := withheld.Check(base, between, text, true)
 	if err := errors.Join(err, typedErr, wholeErr); err != nil {
@@ -64,7 +64,7 @@ func typeAfter(t *testing.T, base string, missed edit.Edit, at int, pieces ...st
 		if err := errors.Join(ownErr, unseenErr, err); err != nil {
 			t.Fatal(err)
 		}
-		spans, refusal := withheld.Check(text, change, after, false)
+		spans, refusal := withheld.CheckTyped(text, change, after, false)
 		concurrent := withheld.Concurrent{Missed: saved, Change: change, Before: text, After: after}
 		concurrent.Earlier = strings.Join(pieces[:i], "")
 		if refusal != nil || concurrent.MayHaveStrayed() {

@@ -1,26 +1,15 @@
 package withheld
 
 import (
-	"iter"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
-// move is what has left the withheld part of a text, and what has appeared in the public one. It has no positions,
-// because an edit may delete text and insert it elsewhere.
-type move struct {
-	lost, gained map[string]bool // lines
-	// hasFence tells that a gained line may have begun or ended a withheld part.
-	hasFence bool
-	// stillHidden tells for each name that is still withheld whether it has a value.
-	stillHidden map[string]bool
-}
-
-var likeFence = regexp.MustCompile("--|``|~~~")
-
-// shown reports whether a withheld line or value has moved into the public text.
+// shown reports whether a withheld line has moved into the public text, whole or in pieces. It needs no positions,
+// because an edit may delete text and insert it elsewhere. A value in a new sentence is its author's own writing.
 func shown(before, after divided) bool { return shownByMerge(before, before, after) }
 
 // shownByMerge is shown for what is withheld in an author's own text, which is merged into the saved one.
@@ -29,22 +18,18 @@ func shownByMerge(own, saved, merged divided) bool {
 	if hiddenBefore == "" || hiddenAfter == hiddenBefore {
 		return false
 	}
-	publicBefore, publicAfter := saved.public(), merged.public()
-	if publicAfter == publicBefore {
+	lost, gained := surplus(hiddenBefore, hiddenAfter), surplus(merged.public(), saved.public())
+	seen := surplus(own.public(), "")
+	maps.DeleteFunc(gained, func(line string, _ bool) bool { return seen[line] && lettersOf(line) != "" })
+	if len(lost) == 0 || len(gained) == 0 {
 		return false
 	}
-	m := move{
-		lost:        surplus(lines(hiddenBefore), lines(hiddenAfter)),
-		gained:      surplus(lines(publicAfter), lines(publicBefore)),
-		stillHidden: map[string]bool{},
+	if hasSameLine(lost, gained) {
+		return true
 	}
-	m.hasFence = slices.ContainsFunc(slices.Collect(maps.Keys(m.gained)), likeFence.MatchString)
-	for line := range lines(hiddenAfter) {
-		name, value := pairOf(line)
-		m.stillHidden[name] = m.stillHidden[name] || lettersOf(value) != ""
-	}
-	return hasSameLine(m.lost, m.gained) || m.hasEndOfPair() || m.hasName() ||
-		m.hasValue(surplus(words(publicAfter), words(publicBefore)))
+	const most = 200 // each is a search of the text; hasSameLine has compared all lines
+	sample := slices.Sorted(maps.Keys(lost))[:min(len(lost), most)]
+	return slices.ContainsFunc(sample, newMove(gained, hiddenAfter).shows)
 }
 
 func hasSameLine(lost, gained map[string]bool) bool {
@@ -56,65 +41,75 @@ func hasSameLine(lost, gained map[string]bool) bool {
 	return false
 }
 
-// hasEndOfPair reports whether a line is the last words of one like "name: value". One letter is chance.
-func (m move) hasEndOfPair() bool {
-	const most = 200 // words of a line
-	for line := range m.lost {
-		_, rest, isLeft := strings.Cut(line, ":")
-		for count := 0; isLeft && count < most; count++ {
-			if rest = strings.TrimSpace(rest); m.gained[rest] && len(lettersOf(rest)) > 1 {
-				return true
-			}
-			_, rest, isLeft = strings.Cut(rest, " ")
-		}
-	}
-	return false
+// move has the lines that an edit adds to the public text, and what stays withheld, in forms that can be searched.
+type move struct {
+	gained map[string]bool
+	// text has the gained lines. letters and names have theirs between line breaks.
+	text, letters, names string
+	// values has the letters of each gained line, and those behind its last colon.
+	values                map[string]bool
+	hasFence, hasDivider  bool
+	keptNames, keptValues map[string]bool
 }
 
-// hasName reports whether a name has moved together with a fence, whatever its value has become.
-func (m move) hasName() bool {
-	if !m.hasFence {
-		return false
-	}
-	const most = 200 // each is a search of the text; the other rules read all lines
-	var gained strings.Builder
-	for line := range m.gained {
-		name, _ := pairOf(line)
-		gained.WriteString(name + "\n")
-	}
-	searched := 0
-	for line := range m.lost {
-		name, _ := pairOf(line)
-		if _, isKept := m.stillHidden[name]; name == "" || isKept {
-			continue
-		}
-		if searched++; searched <= most && strings.Contains(gained.String(), name+"\n") {
-			return true
-		}
-	}
-	return false
-}
+var (
+	likeFence = regexp.MustCompile("--|``|~~~")
+	divider   = regexp.MustCompile(`(?m)^--+$`)
+)
 
-// hasValue reports whether the gained lines have all words of a value or an item, in any order, and one of them is new.
-// It leaves out a property that has only got another value: the text may then mention the old one.
-func (m move) hasValue(isNew map[string]bool) bool {
-	isGained := map[string]bool{}
-	for line := range m.gained {
-		for word := range words(line) {
-			isGained[word] = true
-		}
+func newMove(gained map[string]bool, stillHidden string) move {
+	m := move{gained: gained, values: map[string]bool{}, keptNames: map[string]bool{}, keptValues: map[string]bool{}}
+	var text, letters, names strings.Builder
+	for line := range gained {
+		name, _ := pairOf(line)
+		text.WriteString(line + "\n")
+		letters.WriteString("\n" + lettersOf(line))
+		names.WriteString(name + "\n")
+		m.values[lettersOf(line)] = true
+		m.values[lettersOf(line[strings.LastIndex(line, ":")+1:])] = true
 	}
-	for line := range m.lost {
+	m.text, m.letters, m.names = text.String(), letters.String(), names.String()
+	m.hasFence, m.hasDivider = likeFence.MatchString(m.text), divider.MatchString(m.text)
+	for line := range surplus(stillHidden, "") {
 		name, value := pairOf(line)
-		if name != "" && m.stillHidden[name] && !m.hasFence {
-			continue
+		m.keptNames[name] = true
+		for _, item := range itemsOf(value) {
+			m.keptValues[item] = true
 		}
-		hasAll, hasNew := true, false
-		for word := range words(value) {
-			hasAll = hasAll && isGained[word]
-			hasNew = hasNew || isNew[word]
+	}
+	return m
+}
+
+// shows reports whether the public text has gained a lost line, its end, its name or its value.
+func (m move) shows(lost string) bool {
+	name, value := pairOf(lost)
+	hasValue, isGone := lettersOf(value) != "", name != "" && !m.keptNames[name]
+	switch {
+	case hasValue && strings.ContainsAny(lost, " :：") && containsWords(m.text, lost), m.hasEndOf(lost):
+		return true
+	case isGone && hasValue && strings.Contains(m.letters, lettersOf(lost)):
+		return true
+	case isGone && m.hasFence && strings.Contains(m.names, name+"\n"):
+		return true
+	}
+	isReplaced := name != "" && !isGone && !isList(value)
+	return slices.ContainsFunc(itemsOf(value), func(item string) bool {
+		isCutOff := m.hasDivider && len(item) > 1 && strings.Contains(m.letters, "\n"+item)
+		return !m.keptValues[item] && (isCutOff || !isReplaced && m.values[item])
+	})
+}
+
+// hasEndOf reports whether a gained line is the end of a lost one. A short end is chance, unless it begins a word.
+func (m move) hasEndOf(lost string) bool {
+	const most = 1000 // bytes of a line
+	count := 0
+	for head := lost; head != "" && len(lost)-len(head) < most; {
+		last, size := utf8.DecodeLastRuneInString(head)
+		head = head[:len(head)-size]
+		if isLetterOrDigit(last) {
+			count++
 		}
-		if hasAll && hasNew {
+		if (count > chanceEnding || count > 1 && strings.HasSuffix(head, " ")) && m.gained[lost[len(head):]] {
 			return true
 		}
 	}
@@ -127,16 +122,29 @@ func pairOf(line string) (name, value string) {
 	return lettersOf(line[:colon]), line[colon:]
 }
 
-// surplus returns what a has more often than b.
-func surplus(a, b iter.Seq[string]) map[string]bool {
-	counts, more := map[string]int{}, map[string]bool{}
-	for each := range b {
-		counts[each]++
+func isList(value string) bool { return strings.HasPrefix(strings.TrimLeft(value, ":： "), "[") }
+
+// itemsOf returns the letters and digits of a value, or of each item of a list in brackets.
+func itemsOf(value string) (items []string) {
+	const most = 20 // each may be a search of the text
+	parts := []string{value}
+	if isList(value) {
+		parts = strings.SplitN(value, ",", most)
 	}
-	for each := range a {
-		if counts[each]--; counts[each] < 0 {
-			more[each] = true
+	for _, part := range parts {
+		if item := lettersOf(part); item != "" {
+			items = append(items, item)
 		}
 	}
-	return more
+	return items
+}
+
+// containsWords reports whether a text has a part at a place at which no letter or digit follows it.
+func containsWords(text, part string) bool {
+	for _, rest := range strings.Split(text, part)[1:] {
+		if next, _ := utf8.DecodeRuneInString(rest); !isLetterOrDigit(next) {
+			return true
+		}
+	}
+	return false
 }

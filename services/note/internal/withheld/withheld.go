@@ -23,9 +23,5 @@ func ShownUnseen(base, own, saved, merged string) bool {
 // copiedByMerge reports whether a merge shows a line that one side withholds, and neither shows.
 func copiedByMerge(own, saved, merged divided) bool {
 	hidden := own.hidden() + saved.hidden()
-	if hidden == "" {
-		return false
-	}
-	gained := surplus(lines(merged.public()), lines(own.public()+"\n"+saved.public()))
-	return hasSameLine(surplus(lines(hidden), lines("")), gained)
+	return hidden != "" && hasSameLine(surplus(hidden, ""), surplus(merged.public(), own.public()+"\n"+saved.public()))
 }

@@ -18,41 +18,46 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		before, after string
 		isShown       bool
 	}{
-		"text above the properties":      {block, "Hi\n" + block, true},
-		"the same, with a new value":     {block, "Hi\n---\nPay: 6\n---\n", true},
-		"the only colon is deleted":      {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
-		"an empty line in a section":     {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
-		"a view's fence is broken":       {view, view[1:], true},
-		"the same, with another limit":   {"```base\nlimit: 5\n```\n", "```bas\nlimit: 6\n```\n", true},
-		"a view becomes other code":      {view, "```\n" + view, true},
-		"a line gets a beginning":        {block, "Hi Pay: 5\n---\n", true},
-		"a name loses its beginning":     {block, "Hi y: 5\n---\n", true},
-		"each line is wrapped":           {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
-		"a view's first line is joined":  {view, "```base filters: Client == \"Acme\"\n```\n", true},
-		"only the value is left":         {"---\nPay: 50\n---\n", "50\n---\n", true},
-		"a footnote loses its view":      {"T[^a]\n\n[^a]: N\n\n" + indented, "T[^a]\n\n[^a] N\n\n" + indented, true},
-		"a value of one letter is left":  {"---\nGrade: A\n---\n", "A", true},
-		"the same, below a new fence":    {"---\nPay: Z\n---\nT", "---\na: 1\n---\n Z\n---\nT", true},
-		"a value's last letter is left":  {"---\nPay: Zed\n---\nT", "d\n---\nT", true},
-		"an item moves, and grows":       {"---\ntags:\n  - Zed\n---\nT\n", "---\ntags:\n---\n- Zed x\nT\n", true},
-		"a value moves from its name":    {"---\nTo: Acme Ltd\n---\nT", "---\nTo:\n---\nT, ltd (acme)", true},
-		"a new fence cuts a value off":   {"---\nTo: Zed\n---\nT", "---\nTo: a\n---\nZed x\n---\nT", true},
-		"a value moves among Japanese":   {"---\n担当: 田中\n---\n文", "文は田中です", true},
-		"a tag goes, and its word stays": {"---\ntags:\n  - plan\n---\nThe plan", "The plan is good", false},
-		"a new text shares a word":       {"---\nAbout: the merger\n---\nT", "Read the news", false},
-		"a date moves on":                {"---\nOn: 2027-01-03\n---\n", "---\nOn: 2027-01-04\n---\nSince 2027-01-03", false},
-		"a line is cut":                  {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
-		"a name is used anew":            {block, "Pay: ask Ben", false},
-		"a tag becomes a heading":        {"---\ntags:\n  - Plan\n---\n", "# Plan", true},
-		"a list is joined":               {"---\nTo:\n  - Acme\n---\n", "--- To: - Acme ---", true},
-		"the text names the old value":   {block, "---\nPay: 6\n---\nPay 5 was too little.", false},
-		"typing beside a view":           {view + "Some text", view + "Some more text", false},
-		"a property changes":             {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
-		"the properties are deleted":     {block + "Pay: 5", "Pay: 5", false},
-		"the text repeats a property":    {block, block + "Pay: 5", false},
-		"a view is moved":                {view + "Text\n", "Text\n" + view, false},
-		"a view is deleted":              {view + "Text", "Text", false},
-		"nothing was withheld":           {"Text", "Text\n" + block, false},
+		"text above the properties":     {block, "Hi\n" + block, true},
+		"the same, with a new value":    {block, "Hi\n---\nPay: 6\n---\n", true},
+		"the only colon is deleted":     {"----\nPay: 5\n---\n", "----\nPay 5\n---\n", true},
+		"an empty line in a section":    {"----\nPay: 5\nfor Ben", "----\nPay: 5\n\nfor Ben", true},
+		"a view's fence is broken":      {view, view[1:], true},
+		"the same, with another limit":  {"```base\nlimit: 5\n```\n", "```bas\nlimit: 6\n```\n", true},
+		"a view becomes other code":     {view, "```\n" + view, true},
+		"a line gets a beginning":       {block, "Hi Pay: 5\n---\n", true},
+		"a name loses its beginning":    {block, "Hi y: 5\n---\n", true},
+		"each line is wrapped":          {block, "<p>---</p><p>Pay: 5</p><p>---</p>", true},
+		"a view's first line is joined": {view, "```base filters: Client == \"Acme\"\n```\n", true},
+		"only the value is left":        {"---\nPay: 50\n---\n", "50\n---\n", true},
+		"a footnote loses its view":     {"T[^a]\n\n[^a]: N\n\n" + indented, "T[^a]\n\n[^a] N\n\n" + indented, true},
+		"a value of one letter is left": {"---\nGrade: A\n---\n", "A", true},
+		"the same, below a new fence":   {"---\nPay: Z\n---\nT", "---\na: 1\n---\n Z\n---\nT", true},
+		"an item moves, and grows":      {"---\ntags:\n  - Zed\n---\nT\n", "---\ntags:\n---\n- Zed x\nT\n", true},
+		"an inline list's item moves":   {"---\nTo: [Al, Zed Ltd]\n---\nT", "---\nTo: [Al]\n---\nT\n- Zed Ltd", true},
+		"one of two equal names moves":  {"---\na:\n- n: Z\n- n: B\n---\nT", "---\na:\n- n: B\n---\nT - n: Z", true},
+		"a new fence cuts a value off":  {"---\nTo: Zed\n---\nT", "---\nTo: a\n---\nZed x\n---\nT", true},
+		"a value is cut in a word":      {"---\nDo: fire Zed\n---\nT\n", "re Zed\nT\n", true},
+		"a value is joined to the text": {"---\nPay: 50\n---\nT", "Hi50\n---\nT", true},
+		"only the letters are left":     {"---\nTo: Zed\n---\nT", "ToZedT", true},
+		"the whole text is repeated":    {block + "T\n", block + "T\n" + block + "T\n", true},
+		"a line ends alike by chance":   {"---\nstatus: done\n---\nT\n", "Release note\n---\nT\n", false},
+		"a sentence has a lost value":   {"---\ndraft: true\n---\nT", "That is true.", false},
+		"a list begins with its number": {"---\npriority: 1\n---\nT", "T\n1. Call Ben\n```\nx\n```", false},
+		"a name changes":                {"---\nowner: Ann\n---\nT", "---\nby: Ann\n---\nT\nAsk: Ann", false},
+		"a date moves on":               {"---\nOn: 2027-01-03\n---\n", "---\nOn: 2027-01-04\n---\n-- 2027-01-03", false},
+		"a line is cut":                 {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
+		"a name is used anew":           {block, "Pay: ask Ben", false},
+		"a tag becomes a heading":       {"---\ntags:\n  - Plan\n---\n", "# Plan", true},
+		"a list is joined":              {"---\nTo:\n  - Acme\n---\n", "--- To: - Acme ---", true},
+		"the text names the old value":  {block, "---\nPay: 6\n---\nPay 5 was too little.", false},
+		"typing beside a view":          {view + "Some text", view + "Some more text", false},
+		"a property changes":            {block + "Text", "---\nPay: 6\n---\nText, pay: none", false},
+		"the properties are deleted":    {block + "Pay: 5", "Pay: 5", false},
+		"the text repeats a property":   {block, block + "Pay: 5", false},
+		"a view is moved":               {view + "Text\n", "Text\n" + view, false},
+		"a view is deleted":             {view + "Text", "Text", false},
+		"nothing was withheld":          {"Text", "Text\n" + block, false},
 	} {
 		_, err := withheld.Check(c.before, edit.Between(c.before, c.after), c.after, false)
 		if errors.Is(err, withheld.ErrWouldShow) != c.isShown {
@@ -61,22 +66,18 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 	}
 }
 
-func TestNoWholeTextShowsAValueByOneOrTwoReplacements(t *testing.T) {
+func TestNoReplacementInAWholeTextShowsAValue(t *testing.T) {
 	t.Parallel()
 	for _, before := range []string{
 		"---\nPay: Z\n---\nT", "---\nto:\n- Z\n---\nT\n", "--\na: 1\nZ\n\nT", "T\n```base\nb: Z\n```\n",
 	} {
 		for change := range editsOf(before) {
-			once, err := change.Apply(before)
+			after, err := change.Apply(before)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, after := range []string{once, strings.Replace(once, secret, "y "+secret+" x", 1)} {
-				isWord := slices.Contains(strings.Fields(after), secret)
-				_, err := withheld.Check(before, edit.Between(before, after), after, false)
-				if err == nil && isWord && isPublic(after) {
-					t.Errorf("%q becomes %q", before, after)
-				}
+			if _, err := withheld.Check(before, edit.Between(before, after), after, false); err == nil && isPublic(after) {
+				t.Errorf("%q becomes %q", before, after)
 			}
 		}
 	}
@@ -106,7 +107,7 @@ func TestATypedEditShowsNoLetterOfAWithheldPart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		changed, err := withheld.Check(text, change, after, false)
+		changed, err := withheld.CheckTyped(text, change, after, false)
 		if errors.Is(err, withheld.ErrWouldShow) != c.isRefused || !slices.Equal(changed, c.changed) {
 			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
@@ -127,7 +128,7 @@ func TestATypedEditIsCheckedAmongOtherParts(t *testing.T) {
 	} {
 		at := strings.Index(c.before, c.deleted)
 		change, after := edit.Replace(len(c.before), at, at+1, ""), c.before[:at]+c.before[at+1:]
-		changed, err := withheld.Check(c.before, change, after, false)
+		changed, err := withheld.CheckTyped(c.before, change, after, false)
 		if (err != nil) != c.isRefused || err == nil && len(changed) == 0 {
 			t.Errorf("deleting %s changes %v: %v", name, changed, err)
 		}
@@ -139,5 +140,15 @@ func TestAMergeMayNotAddAPublicCopyOfAWithheldLine(t *testing.T) {
 	const base, own, saved = "---\nPay: 5\n---\nText", "---\nPay: 5\n\n\n---\nText", "---\nPay: 5\n---\nMore"
 	if !withheld.ShownUnseen(base, own, saved, saved+"\n\nPay: 5") {
 		t.Error("the copy counts as seen")
+	}
+}
+
+func TestALateAuthorMayWriteAValueThatSomebodyHasRemoved(t *testing.T) {
+	t.Parallel()
+	const base, saved = "---\ntags:\n- x\n- draft\n---\nOne.\n", "---\ntags:\n- x\n---\nOne.\n"
+	for _, added := range []string{"I read the draft.", "# Draft", "- draft"} {
+		if withheld.ShownUnseen(base, base+added, saved, saved+added) {
+			t.Errorf("%q is a conflict", added)
+		}
 	}
 }
