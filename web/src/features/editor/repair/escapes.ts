@@ -1,5 +1,5 @@
 // Gives a backslash to the signs that would not show without one, and to no others.
-import { ChangeSet, type ChangeSpec, Text } from '@codemirror/state'
+import { ChangeSet, type ChangeSpec } from '@codemirror/state'
 import { characters, formats, type Piece, piecesOf } from '../marks/pieces'
 import type { Span } from '../marks/span'
 import { lookAlike } from './serialize'
@@ -36,8 +36,18 @@ export function setEscaped(draft: Draft, chosen: Piece[], escaped: boolean): Dra
     return { ...piece, escaped, from: from + shift, to: to + shift }
   })
   const changes = ChangeSet.of(specs, draft.text.length)
-  const text = changes.apply(Text.of(draft.text.split('\n'))).toString()
-  return { text, pieces, changes: draft.changes.compose(changes) }
+  return { text: applied(changes, draft.text), pieces, changes: draft.changes.compose(changes) }
+}
+
+/** `ChangeSet.apply` would copy a line once for each change in it. */
+function applied(changes: ChangeSet, text: string): string {
+  const parts: string[] = []
+  let kept = 0
+  changes.iterChanges((from, to, _fromB, _toB, inserted) => {
+    parts.push(text.slice(kept, from), inserted.toString())
+    kept = to
+  })
+  return parts.join('') + text.slice(kept)
 }
 
 /**
