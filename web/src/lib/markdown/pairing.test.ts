@@ -11,3 +11,7 @@ it.each([
 ])('finds each %s of a very long paragraph', (name, piece) => {
   expect(countOf(name, piece.repeat(2000))).toBe(2000)
 })
+
+it('reads a run of thousands of marks as text', () => {
+  expect(countOf('StrongEmphasis', `${'*'.repeat(4000)}a${'*'.repeat(4000)}`)).toBe(0)
+})

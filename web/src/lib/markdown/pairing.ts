@@ -18,7 +18,7 @@ export class Pairing {
   add(length: number, wanted: Sides): Sides {
     if (wanted.closes && !this.open) this.strays++
     const closes = wanted.closes && (this.open > 0 || this.strays <= maxStrays)
-    const opens = wanted.opens && this.open < maxOpen
+    const opens = wanted.opens && this.open + length <= maxOpen
     const closed = closes ? Math.min(this.open, length) : 0
     this.open -= closed
     if (opens) this.open += length - closed

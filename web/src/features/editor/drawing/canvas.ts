@@ -1,6 +1,7 @@
 import type { ChangeDesc, EditorState, Range, RangeSet, SelectionRange } from '@codemirror/state'
 import { BlockWrapper, Decoration, type DecorationSet, type WidgetType } from '@codemirror/view'
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
+import type { Span } from '../marks/span'
 
 /** Draws one kind of Markdown node. Returns false if what is inside is drawn with it. */
 export type Draw = (node: SyntaxNodeRef, canvas: Canvas) => void | false
@@ -98,8 +99,15 @@ export class Canvas {
     this.drawn.push(Decoration.line({ class: name, attributes: role ? { role } : undefined }).range(from))
   }
 
-  finish(): Drawing {
-    return { inner: Decoration.set(this.drawn, true), outer: Decoration.set(this.outer, true), skipped: Decoration.set(joined(this.skipped)), groups: BlockWrapper.set(this.groups, true) }
+  /** CodeMirror leaves out the distant parts of a very long line, unless we hide their first character. */
+  finish(visible: readonly Span[]): Drawing {
+    const isVisible = ({ from, to }: Span) => from === to || visible.some((part) => from < part.to && to > part.from)
+    return {
+      inner: Decoration.set(this.drawn.filter(isVisible), true),
+      outer: Decoration.set(this.outer, true),
+      skipped: Decoration.set(joined(this.skipped)),
+      groups: BlockWrapper.set(this.groups, true),
+    }
   }
 }
 

@@ -73,6 +73,17 @@ it.each(['##', '<details>', '</details>'])('draws a sign for %j, which has no wo
   expect(editor(text).dom.querySelector('.nw-hint, .nw-fold-edge')).not.toBeNull()
 })
 
+it('draws only the near part of a very long line that begins with a mark', () => {
+  const view = editor(`**a** ${'word '.repeat(40_000)}`)
+  view.dispatch({ selection: { anchor: view.state.doc.length }, scrollIntoView: true })
+  expect(seen(view).length).toBeLessThan(50_000)
+})
+
+it('gives a long line its direction, so that the browser does not search for it', () => {
+  const directionOf = (text: string) => editor(text).dom.querySelector<HTMLElement>('.cm-line')!.dir
+  expect(['1 שם', '1 שם '.repeat(400), '1 '.repeat(600)].map(directionOf)).toEqual(['auto', 'rtl', 'ltr'])
+})
+
 it('shows the text as it is stored if the person wants that', () => {
   const view = editor('# a **b**')
   showMarkdown(view, true)

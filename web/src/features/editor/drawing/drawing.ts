@@ -112,7 +112,7 @@ function draw(view: EditorView): Drawing {
   tree.iterate({ from, to, mode: IterMode.IgnoreMounts, enter: (node) => draws[node.name]?.(node, canvas) })
   drawMarks(canvas)
   drawReferences(canvas)
-  return canvas.finish()
+  return canvas.finish(view.visibleRanges)
 }
 
 export const drawing: Extension = [plugin, wholeDrawings, pictureSelection, theme]

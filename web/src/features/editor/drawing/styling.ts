@@ -4,6 +4,7 @@ import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate
 import { IterMode } from '@lezer/common'
 import { classHighlighter, tags as t } from '@lezer/highlight'
 import { isClosed, stateOf } from '@/lib/markdown/box'
+import { directionReach } from '@/lib/markdown/direction'
 import { directionIn } from './direction'
 
 const theme = EditorView.theme({
@@ -108,10 +109,16 @@ function decorate(view: EditorView): DecorationSet {
   }
   const builder = new RangeSetBuilder<Decoration>()
   for (const [at, name] of [...found].sort(([a], [b]) => a - b)) {
-    const dir = /nw-code|nw-ltr/.test(name) ? 'ltr' : name.includes('nw-rtl') ? 'rtl' : 'auto'
+    const dir = /nw-code|nw-ltr/.test(name) ? 'ltr' : name.includes('nw-rtl') ? 'rtl' : ownDirection(view.state, at)
     builder.add(at, at, Decoration.line({ class: name.trim(), attributes: { dir, ...(name.includes('nw-code') && { spellcheck: 'false' }) } }))
   }
   return builder.finish()
+}
+
+/** With `auto`, a browser searches the line for a letter again for each element that is added to it. */
+function ownDirection(state: EditorState, at: number): string {
+  const line = state.doc.lineAt(at)
+  return line.length > directionReach ? directionIn(state, line) : 'auto'
 }
 
 export const styling: Extension = [theme, syntaxHighlighting(highlight), syntaxHighlighting(classHighlighter), lines]
