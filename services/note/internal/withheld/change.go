@@ -66,13 +66,19 @@ func compare(before string, c edit.Change, after string) difference {
 	return d
 }
 
-// repeatsProperties reports whether the public text gains a copy of the first withheld section, with its fences.
+// repeatsProperties reports whether the public text gains a fence, and a property of the first withheld section.
 func (d difference) repeatsProperties(c edit.Change) bool {
-	if len(d.before.parts) == 0 || d.before.parts[0].From > 0 || !strings.Contains(c.Inserted(), "\n") {
+	if len(d.before.parts) == 0 || d.before.parts[0].From > 0 || !strings.Contains(c.Inserted(), "--") {
 		return false
 	}
-	section := d.before.text[:d.before.parts[0].To]
-	return lettersOf(section) != "" && strings.Count(d.after.public(), section) > strings.Count(d.before.public(), section)
+	gained := surplus(d.after.public(), d.before.public())
+	var hasFence, hasProperty bool
+	for line := range surplus(d.before.text[:d.before.parts[0].To], "") {
+		name, _ := pairOf(line)
+		hasFence = hasFence || gained[line] && divider.MatchString(line)
+		hasProperty = hasProperty || gained[line] && name != ""
+	}
+	return hasFence && hasProperty
 }
 
 // isInProse reports whether two texts differ only behind the first letter of one line, which is below the withheld

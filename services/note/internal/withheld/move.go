@@ -29,7 +29,9 @@ func shownByMerge(own, saved, merged divided) bool {
 	}
 	const most = 200 // each is a search of the text; hasSameLine has compared all lines
 	sample := slices.Sorted(maps.Keys(lost))[:min(len(lost), most)]
-	return slices.ContainsFunc(sample, newMove(gained, hiddenAfter).shows)
+	move := newMove(gained, hiddenAfter)
+	move.replaced = surplus(saved.public(), merged.public())
+	return slices.ContainsFunc(sample, move.shows)
 }
 
 func hasSameLine(lost, gained map[string]bool) bool {
@@ -43,7 +45,8 @@ func hasSameLine(lost, gained map[string]bool) bool {
 
 // move has the lines that an edit adds to the public text, and what stays withheld, in forms that can be searched.
 type move struct {
-	gained map[string]bool
+	// replaced are the public lines that the edit changes or deletes.
+	gained, replaced map[string]bool
 	// text has the gained lines. letters and names have theirs between line breaks.
 	text, letters, names string
 	// values has the letters of each gained line, and those behind its last colon.
@@ -53,7 +56,7 @@ type move struct {
 }
 
 var (
-	likeFence = regexp.MustCompile("--|``|~~~")
+	likeFence = regexp.MustCompile("(?m)^[^|\n]*--|``|~~~")
 	divider   = regexp.MustCompile(`(?m)^--+$`)
 )
 
@@ -85,7 +88,7 @@ func (m move) shows(lost string) bool {
 	name, value := pairOf(lost)
 	hasValue, isGone := lettersOf(value) != "", name != "" && !m.keptNames[name]
 	switch {
-	case hasValue && strings.ContainsAny(lost, " :：") && containsWords(m.text, lost), m.hasEndOf(lost):
+	case hasValue && strings.ContainsAny(lost, " :：") && m.hasWords(lost), m.hasEndOf(lost):
 		return true
 	case isGone && hasValue && strings.Contains(m.letters, lettersOf(lost)):
 		return true
@@ -94,7 +97,7 @@ func (m move) shows(lost string) bool {
 	}
 	isReplaced := name != "" && !isGone && !isList(value)
 	return slices.ContainsFunc(itemsOf(value), func(item string) bool {
-		isCutOff := m.hasDivider && len(item) > 1 && strings.Contains(m.letters, "\n"+item)
+		isCutOff := m.hasDivider && len(item) > 1 && m.beginsWith(item)
 		return !m.keptValues[item] && (isCutOff || !isReplaced && m.values[item])
 	})
 }
@@ -139,12 +142,27 @@ func itemsOf(value string) (items []string) {
 	return items
 }
 
-// containsWords reports whether a text has a part at a place at which no letter or digit follows it.
-func containsWords(text, part string) bool {
-	for _, rest := range strings.Split(text, part)[1:] {
-		if next, _ := utf8.DecodeRuneInString(rest); !isLetterOrDigit(next) {
+// hasWords reports whether the gained text has a part at a place at which no new word goes on.
+func (m move) hasWords(part string) bool {
+	return slices.ContainsFunc(strings.Split(m.text, part)[1:], m.endsWord)
+}
+
+// beginsWith reports whether the first words of a gained line have just these letters.
+func (m move) beginsWith(letters string) bool {
+	if !strings.Contains(m.letters, "\n"+letters) {
+		return false
+	}
+	for line := range m.gained {
+		if rest, found := cutLetters(line, letters); found && m.endsWord(rest) {
 			return true
 		}
 	}
 	return false
+}
+
+// endsWord reports whether a word ends before this rest of a text. It also does if it is joined to an earlier line.
+func (m move) endsWord(rest string) bool {
+	next, _ := utf8.DecodeRuneInString(rest)
+	line, _, _ := strings.Cut(rest, "\n")
+	return !isLetterOrDigit(next) || m.replaced[line]
 }

@@ -41,11 +41,16 @@ func TestAnEditShowsWhatMovesFromTheWithheldPartToThePublicOne(t *testing.T) {
 		"a value is joined to the text": {"---\nPay: 50\n---\nT", "Hi50\n---\nT", true},
 		"only the letters are left":     {"---\nTo: Zed\n---\nT", "ToZedT", true},
 		"the whole text is repeated":    {block + "T\n", block + "T\n" + block + "T\n", true},
+		"the same, with CRLF":           {block + "T\n", block + "T\r\n---\r\nPay: 5\r\n---\r\nT\r\n", true},
+		"the same, with another line":   {block + "T\n", block + "T\n---\nBy: Al\nPay: 5\n---\nT\n", true},
+		"an item is joined to a word":   {"---\nto:\n- a\n- Zed\n---\nText\n", "---\nto:\n- a\n---\n- ZedText\n", true},
+		"a word begins like a value":    {"---\nTo: Ann\n---\nT\n", "---\nTo: Ben\n---\nT\n\n---\nAnnual plan", false},
+		"a table has a rule":            {"---\nstatus: a\n---\nT\n", "T\n\n|b|\n|---|\n\nOur status: fine", false},
 		"a line ends alike by chance":   {"---\nstatus: done\n---\nT\n", "Release note\n---\nT\n", false},
 		"a sentence has a lost value":   {"---\ndraft: true\n---\nT", "That is true.", false},
 		"a list begins with its number": {"---\npriority: 1\n---\nT", "T\n1. Call Ben\n```\nx\n```", false},
 		"a name changes":                {"---\nowner: Ann\n---\nT", "---\nby: Ann\n---\nT\nAsk: Ann", false},
-		"a date moves on":               {"---\nOn: 2027-01-03\n---\n", "---\nOn: 2027-01-04\n---\n-- 2027-01-03", false},
+		"a date moves on":               {"---\nOn: 2027-01\n---\n", "---\nOn: 2027-02\n---\n-- 2027-01", false},
 		"a line is cut":                 {"----\nPay: 5 or more", "----\nPay: 5\n\nor more", true},
 		"a name is used anew":           {block, "Pay: ask Ben", false},
 		"a tag becomes a heading":       {"---\ntags:\n  - Plan\n---\n", "# Plan", true},
@@ -76,7 +81,8 @@ func TestNoReplacementInAWholeTextShowsAValue(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, err := withheld.Check(before, edit.Between(before, after), after, false); err == nil && isPublic(after) {
+			_, err = withheld.Check(before, edit.Between(before, after), after, false)
+			if err == nil && isPublic(after) {
 				t.Errorf("%q becomes %q", before, after)
 			}
 		}
