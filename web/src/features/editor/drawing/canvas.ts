@@ -44,7 +44,13 @@ export class Canvas {
     /** Where the visible part begins and ends. */
     readonly start: number,
     readonly end: number,
+    /** The same without the distant parts of very long lines, which CodeMirror leaves out. */
+    private readonly visible: readonly Span[],
   ) {}
+
+  shows({ from, to }: Span): boolean {
+    return this.visible.some((part) => from < part.to && to > part.from)
+  }
 
   /** Whether the selection touches these characters, ends included. Then their source is shown. */
   touches(from: number, to: number): boolean {
@@ -99,11 +105,11 @@ export class Canvas {
     this.drawn.push(Decoration.line({ class: name, attributes: role ? { role } : undefined }).range(from))
   }
 
-  /** CodeMirror leaves out the distant parts of a very long line, unless we hide their first character. */
-  finish(visible: readonly Span[]): Drawing {
-    const isVisible = ({ from, to }: Span) => from === to || visible.some((part) => from < part.to && to > part.from)
+  finish(): Drawing {
+    // If we hid the first character of a distant part, CodeMirror would draw all of it.
+    const near = this.drawn.filter((range) => range.from === range.to || this.shows(range))
     return {
-      inner: Decoration.set(this.drawn.filter(isVisible), true),
+      inner: Decoration.set(near, true),
       outer: Decoration.set(this.outer, true),
       skipped: Decoration.set(joined(this.skipped)),
       groups: BlockWrapper.set(this.groups, true),

@@ -82,6 +82,7 @@ it('draws only the near part of a very long line that begins with a mark', () =>
 it('gives a long line its direction, so that the browser does not search for it', () => {
   const directionOf = (text: string) => editor(text).dom.querySelector<HTMLElement>('.cm-line')!.dir
   expect(['1 שם', '1 שם '.repeat(400), '1 '.repeat(600)].map(directionOf)).toEqual(['auto', 'rtl', 'ltr'])
+  for (const start of ['[^a]: ', '&quot;', '\u200fAPI ']) expect(directionOf(start + 'שם '.repeat(400))).toBe('rtl')
 })
 
 it('shows the text as it is stored if the person wants that', () => {

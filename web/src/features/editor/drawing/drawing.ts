@@ -108,11 +108,12 @@ function draw(view: EditorView): Drawing {
   const { from, to } = view.viewport
   const tree = treeUpTo(view.state, to) // on a busy machine, the state's own tree may end earlier
   const isWriting = view.hasFocus || searchPanelOpen(view.state)
-  const canvas = new Canvas(view.state, isWriting ? view.state.selection.ranges : [], from, to)
+  const selected = isWriting ? view.state.selection.ranges : []
+  const canvas = new Canvas(view.state, selected, from, to, view.visibleRanges)
   tree.iterate({ from, to, mode: IterMode.IgnoreMounts, enter: (node) => draws[node.name]?.(node, canvas) })
   drawMarks(canvas)
   drawReferences(canvas)
-  return canvas.finish(view.visibleRanges)
+  return canvas.finish()
 }
 
 export const drawing: Extension = [plugin, wholeDrawings, pictureSelection, theme]

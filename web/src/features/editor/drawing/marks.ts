@@ -35,7 +35,7 @@ export function drawMarks(canvas: Canvas): void {
     if (name === 'Highlight') canvas.mark(open.from, close.to, 'nw-highlight')
   }
   for (const atom of atoms) {
-    drawAtom(atom, canvas)
+    if (canvas.shows(atom)) drawAtom(atom, canvas)
     canvas.skip(atom.from, atom.to)
   }
 }

@@ -18,6 +18,7 @@ export function drawReferences(canvas: Canvas): void {
   const { state, start, end } = canvas
   for (const { 0: all, 1: picture, 2: label, index } of state.sliceDoc(start, end).matchAll(/(?<!(?<!\\)\\)(!?)\[(?![ xX]\]|\^)((?:\\.|[^[\]\\]){1,999})\](?:\[\])?/g)) {
     const [from, to] = [start + index, start + index + all.length]
+    if (!canvas.shows({ from, to })) continue
     const open = from + picture!.length + 1
     const source = !nodeAround(state, open, /^(?:Link|Image|LinkReference|Autolink|URL|Formula|\w*Code\w*)$/) && definitionOf(state, label!)
     if (!source) continue
