@@ -48,7 +48,7 @@ kubectl patch nw acme --type merge --patch '{"spec": {"suspended": true, "signIn
 kubectl wait nw/acme --for jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=Suspended --timeout 2m
 kubectl patch nw acme --type merge --patch '{"spec": {"suspended": false, "publicLinks": "Forbidden"}}'
 kubectl wait nw/acme --for jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=SecretMissing --timeout 3m
-kubectl get nw acme --output json | grep 'Forbidden is in effect'
+kubectl get nw acme --output json | grep 'in effect nevertheless: spec.publicLinks'
 kubectl patch nw acme --type merge --patch '{"spec": {"signIn": null}}'
 kubectl wait nw/acme --for condition=Ready --timeout 2m
 `
