@@ -1,5 +1,5 @@
 import { HighlightStyle, syntaxHighlighting, syntaxTree } from '@codemirror/language'
-import { type Extension, RangeSetBuilder } from '@codemirror/state'
+import { type EditorState, type Extension, RangeSetBuilder } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { IterMode } from '@lezer/common'
 import { classHighlighter, tags as t } from '@lezer/highlight'
