@@ -36,16 +36,3 @@ func lettersOf(text string) string {
 		return -1
 	}, text)
 }
-
-// cutLetters returns what follows in a text, if its first letters and digits are these.
-func cutLetters(text, letters string) (rest string, found bool) {
-	for at, r := range text {
-		if letters == "" {
-			return text[at:], true
-		}
-		if letters, found = strings.CutPrefix(letters, lettersOf(string(r))); !found {
-			return "", false
-		}
-	}
-	return "", letters == ""
-}

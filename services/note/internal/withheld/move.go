@@ -29,9 +29,8 @@ func shownByMerge(own, saved, merged divided) bool {
 	}
 	const most = 200 // each is a search of the text; hasSameLine has compared all lines
 	sample := slices.Sorted(maps.Keys(lost))[:min(len(lost), most)]
-	move := newMove(gained, hiddenAfter)
-	move.replaced = surplus(saved.public(), merged.public())
-	return slices.ContainsFunc(sample, move.shows)
+	replaced := surplus(saved.public(), merged.public())
+	return slices.ContainsFunc(sample, newMove(gained, replaced, hiddenAfter).shows)
 }
 
 func hasSameLine(lost, gained map[string]bool) bool {
@@ -49,8 +48,8 @@ type move struct {
 	gained, replaced map[string]bool
 	// text has the gained lines. letters and names have theirs between line breaks.
 	text, letters, names string
-	// values has the letters of each gained line, and those behind its last colon.
-	values                map[string]bool
+	// values has the letters of each gained line, and those behind its last colon. beginnings has its first words'.
+	values, beginnings    map[string]bool
 	hasFence, hasDivider  bool
 	keptNames, keptValues map[string]bool
 }
@@ -60,8 +59,11 @@ var (
 	divider   = regexp.MustCompile(`(?m)^--+$`)
 )
 
-func newMove(gained map[string]bool, stillHidden string) move {
-	m := move{gained: gained, values: map[string]bool{}, keptNames: map[string]bool{}, keptValues: map[string]bool{}}
+func newMove(gained, replaced map[string]bool, stillHidden string) move {
+	m := move{
+		gained: gained, replaced: replaced, values: map[string]bool{}, beginnings: map[string]bool{},
+		keptNames: map[string]bool{}, keptValues: map[string]bool{},
+	}
 	var text, letters, names strings.Builder
 	for line := range gained {
 		name, _ := pairOf(line)
@@ -70,6 +72,7 @@ func newMove(gained map[string]bool, stillHidden string) move {
 		names.WriteString(name + "\n")
 		m.values[lettersOf(line)] = true
 		m.values[lettersOf(line[strings.LastIndex(line, ":")+1:])] = true
+		m.addBeginnings(line)
 	}
 	m.text, m.letters, m.names = text.String(), letters.String(), names.String()
 	m.hasFence, m.hasDivider = likeFence.MatchString(m.text), divider.MatchString(m.text)
@@ -147,17 +150,27 @@ func (m move) hasWords(part string) bool {
 	return slices.ContainsFunc(strings.Split(m.text, part)[1:], m.endsWord)
 }
 
-// beginsWith reports whether the first words of a gained line have just these letters.
-func (m move) beginsWith(letters string) bool {
-	if !strings.Contains(m.letters, "\n"+letters) {
-		return false
-	}
-	for line := range m.gained {
-		if rest, found := cutLetters(line, letters); found && m.endsWord(rest) {
-			return true
+// chanceBeginning is how many bytes of a value may begin another word by chance, as "Ann" begins "Annual".
+const chanceBeginning = 16
+
+func (m move) addBeginnings(line string) {
+	letters := ""
+	for at, r := range line {
+		if !isLetterOrDigit(r) {
+			continue
+		}
+		if letters += lettersOf(string(r)); len(letters) > chanceBeginning {
+			return
+		}
+		if m.endsWord(line[at+utf8.RuneLen(r):]) {
+			m.beginnings[letters] = true
 		}
 	}
-	return false
+}
+
+// beginsWith reports whether the first words of a gained line have these letters.
+func (m move) beginsWith(letters string) bool {
+	return m.beginnings[letters] || len(letters) > chanceBeginning && strings.Contains(m.letters, "\n"+letters)
 }
 
 // endsWord reports whether a word ends before this rest of a text. It also does if it is joined to an earlier line.
