@@ -1,12 +1,21 @@
 import type { Route } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
+import { ask, tokenOf } from './command'
 import { eventually, type Person, sharedBrowser } from './world'
 
 const { signedUp } = sharedBrowser()
 
-async function sharedNote(body: string) {
+const byTyping = (person: Person, title: string, body: string) => person.writes(title, body)
+
+/** The history keeps this text for certain. Whether it keeps a typed one depends on the moment at which the app creates the note. */
+async function byAPI(person: Person, title: string, body: string) {
+  await ask('/api/v1/notes', await tokenOf(person), { title, body })
+  await person.opens(title)
+}
+
+async function sharedNote(body: string, create = byTyping) {
   const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
-  await ann.writes('Together', body)
+  await create(ann, 'Together', body)
   await ann.shares(ben.account, 'can edit')
   await ann.closesDialog()
   await ben.opens('Together')
@@ -157,7 +166,7 @@ describe('no text is lost', () => {
   })
 
   it('when a draft comes after the server has dropped the edits since then: it is merged all the same', async () => {
-    const { ann, ben } = await sharedNote('Step one.\nStep two.\nStep three.')
+    const { ann, ben } = await sharedNote('Step one.\nStep two.\nStep three.', byAPI)
     await leaves(ben)
     await ben.cursorAfter('two')
     await ben.types(' as Ben has it')
