@@ -7,7 +7,7 @@ const { signedUp } = sharedBrowser()
 
 const byTyping = (person: Person, title: string, body: string) => person.writes(title, body)
 
-/** The history keeps this text for certain. Whether it keeps a typed one depends on the moment at which the app creates the note. */
+/** The history keeps this text for certain. Whether it keeps a typed one depends on when the app creates the note. */
 async function byAPI(person: Person, title: string, body: string) {
   await ask('/api/v1/notes', await tokenOf(person), { title, body })
   await person.opens(title)
