@@ -1,6 +1,7 @@
 package merge_test
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -333,6 +334,23 @@ func TestANewWordLikeAnAbbreviationDoesNotDoubleTheNextSentence(t *testing.T) {
 			"the next one is changed",
 			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come at noon.",
 			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come at noon→ etc. Come early}.",
+		},
+	})
+}
+
+func TestAFullStopFarFromTheNextLetterStillEndsItsSentence(t *testing.T) {
+	t.Parallel()
+	gap := strings.Repeat(" ", 100)
+	requireMerges(t, []example{
+		{
+			"spaces",
+			"Buy apples." + gap + "Sell pears.", "Buy plums." + gap + "Sell pears.",
+			"Buy apples." + gap + "Sell figs.", "Buy plums." + gap + "Sell figs.",
+		},
+		{
+			"a wide stop",
+			"三百．" + gap + "東京．", "四百．" + gap + "東京．",
+			"三百．" + gap + "北京．", "四百．" + gap + "北京．",
 		},
 	})
 }

@@ -20,6 +20,8 @@ var (
 	opener = regexp.MustCompile(`^(?:The|This|That|These|There|Then|They|We|It|He|She|You|Our|But|If|Please` +
 		`|Der|Die|Das|Eine?|Wir|Ich|Er|Es|Dann|Aber|Bitte) `)
 	footnoteAfterStop = regexp.MustCompile(`\.\[\^[^\]\s]+\]`)
+	// strandedStop matches a full stop, and a long way behind it without a letter or another one.
+	strandedStop = regexp.MustCompile(`[.․﹒．][^.․﹒．\p{Lu}\p{Ll}\p{Lo}]{100}`)
 	// span matches inline Markdown that must stay in one unit.
 	span = regexp.MustCompile("`[^`]+`" + `|!?\[[^\[\]]*\](?:\([^()]*\))?|\([^()]*\)|\*+[^*\s][^*]*\*+|~~[^~]+~~` +
 		`|\b_+[^_]+_+\b`)
@@ -107,6 +109,7 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 	plain = footnoteAfterStop.ReplaceAllStringFunc(plain, func(s string) string {
 		return "." + strings.Repeat(`"`, len(s)-1)
 	})
+	plain = withoutStrandedStops(plain)
 	spans := span.FindAllStringIndex(text, -1)
 	start := 0
 	for segments := sentences.FromString(plain); segments.Next(); {
@@ -125,6 +128,13 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 		start = end
 	}
 	return b.finish()
+}
+
+// withoutStrandedStops turns each strandedStop into an exclamation mark of the same length. Behind a full stop, the
+// library looks for the next letter again at each space and closing mark, which takes quadratic time.
+func withoutStrandedStops(plain string) string {
+	exclaim := strings.NewReplacer(".", "!", "․", "！", "﹒", "！", "．", "！")
+	return strandedStop.ReplaceAllStringFunc(plain, exclaim.Replace)
 }
 
 // plainRune lets the marks of emphasis close a sentence, as quotation marks do.
