@@ -115,6 +115,9 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		}
 		arrange(root)
 		w := write(root, at)
+		if keepJoined(w.suggestions) {
+			continue
+		}
 		misplaced := w.misplaced(parse)
 		if len(misplaced) == 0 {
 			return w.pieces

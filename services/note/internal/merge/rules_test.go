@@ -354,3 +354,47 @@ func TestAFullStopFarFromTheNextLetterStillEndsItsSentence(t *testing.T) {
 		},
 	})
 }
+
+func TestASentenceThatIsJoinedToAConflictStaysInTheText(t *testing.T) {
+	t.Parallel()
+	const two, figs = "Buy apples. Sell the ripe pears now.", "Buy apples. Sell the ripe figs now."
+	requireMerges(t, []example{
+		{
+			"before it",
+			two, figs, "Buy apples: Sell the ripe pears now.",
+			"Buy apples{. Sell the ripe figs→: Sell the ripe pears} now.",
+		},
+		{
+			"behind it",
+			"Sell the ripe pears now. Buy apples.", "Sell the ripe figs now. Buy apples.",
+			"Sell the ripe pears now and buy apples.",
+			"Sell the ripe {figs now. Buy→pears now and buy} apples.",
+		},
+		{
+			"two of them",
+			"Go out. " + two, "Go out. " + figs, "Go out, buy apples, sell the ripe pears now.",
+			"Go out{. Buy apples. Sell the ripe figs→, buy apples, sell the ripe pears} now.",
+		},
+		{
+			"to a deleted one",
+			"Hurry. Wait. Sell the ripe pears now.", "Hurry.", "Hurry: Sell the ripe pears now.",
+			"Hurry{→: Sell the ripe pears now}.",
+		},
+		{
+			"a paragraph",
+			"Buy apples.\n\nSell the ripe pears now.", "Buy apples.\n\nSell the ripe figs now.",
+			"Buy apples: Sell the ripe pears now.",
+			"Buy apples{.\n\nSell the ripe figs→: Sell the ripe pears} now.",
+		},
+		{
+			"an item",
+			"- apples\n- ripe green pears", "- apples\n- ripe green figs", "- apples and ripe green pears",
+			"{- apples\n→}- {ripe green figs→apples and ripe green pears}",
+		},
+		{
+			"but not if it is deleted",
+			two, figs, "Sell the ripe plums now.",
+			"Sell the ripe {figs→plums} now.",
+		},
+	})
+}

@@ -13,6 +13,8 @@ type writer struct {
 	last, lastAccepted *unit
 	// placed are the units of the result.
 	placed []placement
+	// suggestions has the late text that is not in the result, by its unit.
+	suggestions map[*unit]string
 }
 
 // placement has the offsets of a unit and of its owner in the result.
@@ -29,7 +31,7 @@ type inherited struct {
 }
 
 func write(root *unit, at run) *writer {
-	w := &writer{root: root, run: at}
+	w := &writer{root: root, run: at, suggestions: map[*unit]string{}}
 	w.writeChildren(root, inherited{presence: present, ownerStart: -1})
 	end, _ := root.each(func(n *node) string { return n.gap }).agree()
 	w.add(agreed(end))
@@ -62,6 +64,7 @@ func (w *writer) writeChildren(parent *unit, from inherited) {
 func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 	if as.presence == suggested {
 		w.add(piece{late: w.gap(w.lastAccepted, u) + marker + u.shape().text})
+		w.suggestions[u] = u.shape().text
 		w.lastAccepted = u
 		return w.length
 	}
@@ -74,9 +77,23 @@ func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 		return start
 	}
 	w.add(piece{text: gap, late: w.gap(w.lastAccepted, u)}, agreed(marker))
-	w.add(mergeUnit(u, w.run)...)
+	merged := mergeUnit(u, w.run)
+	w.add(merged...)
+	if text := suggestedIn(merged); text != "" {
+		w.suggestions[u] = text
+	}
 	w.lastAccepted = u
 	return start
+}
+
+func suggestedIn(pieces []piece) string {
+	var all []string
+	for _, p := range pieces {
+		if p.late != p.text {
+			all = append(all, p.late)
+		}
+	}
+	return strings.Join(all, " ")
 }
 
 // gap returns the white space between two units: that of a side in which they are neighbours, or else what one of
