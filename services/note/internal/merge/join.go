@@ -9,15 +9,14 @@ import (
 // suggestion. They would otherwise leave the text, although nobody has deleted them. It reports whether there was any.
 func keepJoined(suggestions map[*unit]string) (found bool) {
 	for u, text := range suggestions {
-		dropped := droppedAround(u.in[base])
+		dropped := droppedAround(u)
 		if len(dropped) == 0 {
 			continue
 		}
-		words := wordList(text)
-		isSuggested := func(sentence string) bool { return strings.Contains(words, wordList(sentence)) }
+		gained := wordsBeyond(u.in[late].text, u.in[base].text)
+		suggested := wordsBeyond(text, "")
 		for _, n := range dropped {
-			// If the search would take long, all of them stay.
-			if len(words) > maxFollowed || slices.ContainsFunc(sentencesOf(n.text), isSuggested) {
+			if gained.hasHalfOf(n.text) && slices.ContainsFunc(sentencesOf(n.text), suggested.hasHalfOf) {
 				n.unit.joined, found = true, true
 			}
 		}
@@ -25,9 +24,11 @@ func keepJoined(suggestions map[*unit]string) (found bool) {
 	return found
 }
 
-// droppedAround returns the neighbours of a node in the base that the result lacks only because the late side does.
-func droppedAround(old *node) (all []*node) {
-	if old == nil || old.unit.in[late] == nil {
+// droppedAround returns a unit's neighbours in the base that the result lacks only because the late side does.
+// A heading is not among them, because its section has got another one.
+func droppedAround(u *unit) (all []*node) {
+	old := u.in[base]
+	if old == nil || u.in[late] == nil {
 		return nil
 	}
 	for n := old.prev; n != nil && n.unit.in[late] == nil; n = n.prev {
@@ -37,11 +38,32 @@ func droppedAround(old *node) (all []*node) {
 		all = append(all, n)
 	}
 	return slices.DeleteFunc(all, func(n *node) bool {
-		return n.unit.in[saved] == nil || n.unit.presence != absent || n.unit.joined
+		return n.kind == kindHeading || n.unit.in[saved] == nil || n.unit.presence != absent
 	})
 }
 
-// wordList returns the words of a text in lower case, each between spaces.
-func wordList(text string) string {
-	return " " + strings.ToLower(strings.Join(wordsOf(text), " ")) + " "
+// wordCounts counts words, in lower case.
+type wordCounts map[string]int
+
+// wordsBeyond returns how much more often a text has each word than another.
+func wordsBeyond(text, other string) wordCounts {
+	counts := wordCounts{}
+	for _, word := range wordsOf(strings.ToLower(text)) {
+		counts[word]++
+	}
+	for _, word := range wordsOf(strings.ToLower(other)) {
+		counts[word]--
+	}
+	return counts
+}
+
+// hasHalfOf reports whether it has half of a text's words. Who joins sentences often changes a word of them.
+func (c wordCounts) hasHalfOf(text string) bool {
+	words, common := wordsOf(strings.ToLower(text)), 0
+	for _, word := range words {
+		if c[word] > 0 {
+			common++
+		}
+	}
+	return common > 0 && 2*common >= len(words)
 }

@@ -116,7 +116,8 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		arrange(root)
 		w := write(root, at)
 		if keepJoined(w.suggestions) {
-			continue
+			arrange(root)
+			w = write(root, at)
 		}
 		misplaced := w.misplaced(parse)
 		if len(misplaced) == 0 {

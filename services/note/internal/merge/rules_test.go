@@ -348,6 +348,11 @@ func TestAFullStopFarFromTheNextLetterStillEndsItsSentence(t *testing.T) {
 			"Buy apples." + gap + "Sell figs.", "Buy plums." + gap + "Sell figs.",
 		},
 		{
+			"unless it ends an abbreviation",
+			"See Dr." + gap + "Who here.", "See Dr." + gap + "Who there.",
+			"Call Dr." + gap + "Who here.", "{See Dr." + gap + "Who there→Call Dr." + gap + "Who here}.",
+		},
+		{
 			"a wide stop",
 			"三百．" + gap + "東京．", "四百．" + gap + "東京．",
 			"三百．" + gap + "北京．", "四百．" + gap + "北京．",
@@ -392,9 +397,66 @@ func TestASentenceThatIsJoinedToAConflictStaysInTheText(t *testing.T) {
 			"{- apples\n→}- {ripe green figs→apples and ripe green pears}",
 		},
 		{
-			"but not if it is deleted",
-			two, figs, "Sell the ripe plums now.",
-			"Sell the ripe {figs→plums} now.",
+			"an item and its introduction",
+			"Buy:\n- ripe green pears\n\nCall Ann.", "Buy:\n- ripe green figs\n\nCall Ann.",
+			"Buy: ripe green pears\n\nCall Ben.",
+			"Buy:{\n\nripe green figs→ ripe green pears}\n\nCall Ben.",
+		},
+		{
+			"with another word",
+			"Buy the apples. Sell the ripe pears now.", "Buy the apples. Sell the ripe figs now.",
+			"Buy apples and sell the ripe pears now.",
+			"Buy {the apples. Sell the ripe figs→apples and sell the ripe pears} now.",
+		},
+		{
+			"in Japanese",
+			"りんごを買う。熟した梨を今すぐ市場で売る。", "りんごを買う。熟した桃を今すぐ市場で売る。",
+			"りんごを買って、熟した梨を今すぐ市場で売る。",
+			"りんごを買{う。熟した桃→って、熟した梨}を今すぐ市場で売る。",
 		},
 	})
+}
+
+func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{
+			"a sentence",
+			"Buy apples. Sell the ripe pears now.", "Buy apples. Sell the ripe figs now.", "Sell the ripe plums now.",
+			"Sell the ripe {figs→plums} now.",
+		},
+		{
+			"an item whose word the other one had before",
+			"- milk\n- buy oat milk today", "- milk\n- buy oat milk tomorrow", "- buy oat milk Friday",
+			"- buy oat milk {tomorrow→Friday}",
+		},
+		{
+			"a paragraph of which the other one gains a word",
+			"The code is 1234. Thanks.\n\nSell the ripe pears now.",
+			"The code is 1234. Thanks.\n\nSell the ripe figs now.", "Sell the ripe plums now, thanks.",
+			"Sell the ripe {figs now→plums now, thanks}.",
+		},
+		{
+			"a heading",
+			"# Budget\n\nIt is 100 EUR.", "# Budget\n\nIt is 120 EUR.", "It is 150 EUR of budget.",
+			"It is {120 EUR→150 EUR of budget}.",
+		},
+	})
+}
+
+func TestJoinsInNestedQuotesCostAsMuchAsInOne(t *testing.T) { //nolint:paralleltest // it counts allocations
+	cost := func(depth int) float64 {
+		var baseText, savedText, lateText string
+		for i := range depth {
+			quote := strings.Repeat(">", i)
+			end := "\n" + quote + "\n"
+			baseText += quote + "Buy apples." + end + quote + "Sell the ripe pears now." + end
+			savedText += quote + "Buy apples." + end + quote + "Sell the ripe figs now." + end
+			lateText += quote + "Buy apples: Sell the ripe pears now." + end
+		}
+		return testing.AllocsPerRun(1, func() { mustMerge(baseText, lateText, savedText) })
+	}
+	if shallow, deep := cost(5), cost(10); deep > 8*shallow {
+		t.Errorf("10 levels take %.0f allocations, and 5 levels %.0f", deep, shallow)
+	}
 }

@@ -109,16 +109,15 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 	plain = footnoteAfterStop.ReplaceAllStringFunc(plain, func(s string) string {
 		return "." + strings.Repeat(`"`, len(s)-1)
 	})
-	plain = withoutStrandedStops(plain)
 	spans := span.FindAllStringIndex(text, -1)
 	start := 0
-	for segments := sentences.FromString(plain); segments.Next(); {
+	for segments := sentences.FromString(withoutStrandedStops(plain)); segments.Next(); {
 		end := segments.End()
 		for len(spans) > 0 && spans[0][1] <= end {
 			spans = spans[1:]
 		}
 		inSpan := len(spans) > 0 && spans[0][0] < end
-		if end < len(text) && (inSpan || !isBoundary(segments.Value(), plain[end:], known)) {
+		if end < len(text) && (inSpan || !isBoundary(plain[segments.Start():end], plain[end:], known)) {
 			continue
 		}
 		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {

@@ -48,6 +48,8 @@ type unit struct {
 	presence presence
 	parent   *unit
 	children []*unit
+	// merged is the result of mergeUnit. Without it, each attempt would repeat those of all nested quotes.
+	merged []piece
 }
 
 // join makes n the unit's node in a side.
@@ -106,6 +108,7 @@ func (u *unit) hasSavedBelow() bool {
 
 // collapse makes one opaque unit of u and all below it, with these texts.
 func (u *unit) collapse(whole texts) {
+	u.merged = nil
 	for s, n := range u.in {
 		for _, below := range n.all() {
 			below.leave(side(s))

@@ -77,9 +77,11 @@ func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 		return start
 	}
 	w.add(piece{text: gap, late: w.gap(w.lastAccepted, u)}, agreed(marker))
-	merged := mergeUnit(u, w.run)
-	w.add(merged...)
-	if text := suggestedIn(merged); text != "" {
+	if u.merged == nil {
+		u.merged = mergeUnit(u, w.run)
+	}
+	w.add(u.merged...)
+	if text := suggestedIn(u.merged); text != "" {
 		w.suggestions[u] = text
 	}
 	w.lastAccepted = u
@@ -108,7 +110,7 @@ func (w *writer) gap(before, u *unit) string {
 	switch {
 	case follows(late) && (!follows(saved) || follows(base) && u.in[saved].gap == u.in[base].gap):
 		return u.in[late].gap
-	case follows(saved):
+	case follows(saved) && (!before.joined || n.kind == u.in[saved].kind): // a former item may need an empty line
 		return u.in[saved].gap
 	case n.prev != nil && n.prev.kind == prev.kind:
 		return n.gap
