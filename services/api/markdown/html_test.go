@@ -33,6 +33,8 @@ func TestHTMLHasTheStructureOfATextAndLoadsNothingFromElsewhere(t *testing.T) {
 		{"# ⚙️ a", "<h1 id=\"-a\"><span id=\"\ufe0f-a\"></span>⚙️ a</h1>"},
 		{"$a$ R&amp;D [b", "<p><span>$a$</span> R&amp;D [b</p>"},
 		{"1. a<br>b\n5. c", `<ol><li>a<br>b</li><li value="5">c</li></ol>`},
+		{">\t1. a\n>\t5. b", `<blockquote><ol><li>a</li><li value="5">b</li></ol></blockquote>`},
+		{">-\ta\n>\t-", "<blockquote><ul><li>a</li><li></li></ul></blockquote>"},
 		{`<img alt=a width=20 src="/files/` + growth.ID + `">`, `<p><img src="file" alt="a" width="20"></p>`},
 		{"```base\nfilters: a\n```", ""},
 	} {

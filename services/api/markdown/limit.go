@@ -52,9 +52,12 @@ func (l limitedBlocks) Open(parent ast.Node, r text.Reader, pc parser.Context) (
 	if (depth > maxNesting || b.blocks > maxNodes) && parent.Kind() != ast.KindList { // a list needs its item
 		return nil, parser.NoChildren
 	}
+	_, at := r.Position()
 	n, state := l.BlockParser.Open(parent, r, pc)
 	if n != nil {
 		b.blocks++
+		// goldmark adds this offset to the block's position, with the spaces that stand for the rest of a tab.
+		pc.SetBlockOffset(pc.BlockOffset() - at.Padding)
 	}
 	return n, state
 }

@@ -55,6 +55,14 @@ func TestHeadingsBeginWithTheirLine(t *testing.T) {
 	}
 }
 
+func TestAHeadingBehindATabBeginsWithItsLine(t *testing.T) {
+	t.Parallel()
+	got := markdown.Headings(">\t#\n>\t#")
+	if want := []markdown.Heading{{1, "", 0}, {1, "", 4}}; !slices.Equal(got, want) {
+		t.Errorf("got %v", got)
+	}
+}
+
 func TestTheLastLinkOfALongTableOrListIsFound(t *testing.T) {
 	t.Parallel()
 	for _, line := range []string{"|1|2|3|4|5|6|10:30|\n", "- an item of [a](/b) list\n"} {
