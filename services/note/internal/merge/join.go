@@ -13,10 +13,9 @@ func keepJoined(suggestions map[*unit]string) (found bool) {
 		if len(dropped) == 0 {
 			continue
 		}
-		gained := wordsBeyond(u.in[late].text, u.in[base].text)
-		suggested := wordsBeyond(text, "")
+		words := rewording{countWords(u.in[base].text), countWords(u.in[late].text), countWords(text)}
 		for _, n := range dropped {
-			if gained.hasHalfOf(n.text) && slices.ContainsFunc(sentencesOf(n.text), suggested.hasHalfOf) {
+			if slices.ContainsFunc(sentencesOf(n.text), words.takesIn) {
 				n.unit.joined, found = true, true
 			}
 		}
@@ -42,28 +41,22 @@ func droppedAround(u *unit) (all []*node) {
 	})
 }
 
-// wordCounts counts words, in lower case.
-type wordCounts map[string]int
+// rewording counts a unit's words in the base, in the late side, and in its suggestion.
+type rewording struct{ before, after, suggested map[string]int }
 
-// wordsBeyond returns how much more often a text has each word than another.
-func wordsBeyond(text, other string) wordCounts {
-	counts := wordCounts{}
+// takesIn reports whether the suggestion has half of a sentence's words, and the unit has gained one of them. Who joins
+// a sentence often changes some of its words.
+func (r rewording) takesIn(sentence string) bool {
+	words := wordsOf(strings.ToLower(sentence))
+	taken := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return r.suggested[word] == 0 })
+	isGained := func(word string) bool { return r.after[word] > r.before[word] }
+	return 2*len(taken) >= len(words) && slices.ContainsFunc(taken, isGained)
+}
+
+func countWords(text string) map[string]int {
+	counts := map[string]int{}
 	for _, word := range wordsOf(strings.ToLower(text)) {
 		counts[word]++
 	}
-	for _, word := range wordsOf(strings.ToLower(other)) {
-		counts[word]--
-	}
 	return counts
-}
-
-// hasHalfOf reports whether it has half of a text's words. Who joins sentences often changes a word of them.
-func (c wordCounts) hasHalfOf(text string) bool {
-	words, common := wordsOf(strings.ToLower(text)), 0
-	for _, word := range words {
-		if c[word] > 0 {
-			common++
-		}
-	}
-	return common > 0 && 2*common >= len(words)
 }

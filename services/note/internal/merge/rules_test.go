@@ -409,6 +409,18 @@ func TestASentenceThatIsJoinedToAConflictStaysInTheText(t *testing.T) {
 			"Buy {the apples. Sell the ripe figs→apples and sell the ripe pears} now.",
 		},
 		{
+			"with words that both have",
+			"Ann is invited. Ben is invited to the party.", "Ann is invited. Ben is invited to the dinner.",
+			"Ann and Ben are invited to the party.",
+			"Ann {is invited. Ben is invited to the dinner→and Ben are invited to the party}.",
+		},
+		{
+			"from a paragraph that is deleted otherwise",
+			"Go to the old market. Buy apples.\n\nSell the ripe pears now.",
+			"Go to the old market. Buy apples.\n\nSell the ripe figs now.", "Buy apples: Sell the ripe pears now.",
+			"{Go to the old market. Buy apples.\n\nSell the ripe figs→Buy apples: Sell the ripe pears} now.",
+		},
+		{
 			"in Japanese",
 			"りんごを買う。熟した梨を今すぐ市場で売る。", "りんごを買う。熟した桃を今すぐ市場で売る。",
 			"りんごを買って、熟した梨を今すぐ市場で売る。",
@@ -432,9 +444,9 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 		},
 		{
 			"a paragraph of which the other one gains a word",
-			"The code is 1234. Thanks.\n\nSell the ripe pears now.",
-			"The code is 1234. Thanks.\n\nSell the ripe figs now.", "Sell the ripe plums now, thanks.",
-			"Sell the ripe {figs now→plums now, thanks}.",
+			"The code is 1234, thanks.\n\nSell ripe pears now.",
+			"The code is 1234, thanks.\n\nSell ripe figs now.", "Sell ripe plums now, thanks.",
+			"Sell ripe {figs now→plums now, thanks}.",
 		},
 		{
 			"a heading",
@@ -442,6 +454,14 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 			"It is {120 EUR→150 EUR of budget}.",
 		},
 	})
+}
+
+func TestAChangeOfABlockThatLeavesACollapsedSectionIsNotDoubled(t *testing.T) {
+	t.Parallel()
+	got := mustMerge("## A\n```\nb c d e", "```\nb c d e\n```\nA", "## A x.\n\nNew text\n```\nb c d e f")
+	if n := strings.Count(got.Text, "f"); n != 1 {
+		t.Errorf("the saved word is %d times in %q", n, got.Text)
+	}
 }
 
 func TestJoinsInNestedQuotesCostAsMuchAsInOne(t *testing.T) { //nolint:paralleltest // it counts allocations

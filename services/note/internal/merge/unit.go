@@ -122,6 +122,7 @@ func (u *unit) collapse(whole texts) {
 func (n *node) leave(s side) {
 	if n.unit != nil {
 		n.unit.in[s] = nil
+		n.unit.merged = nil
 	}
 	new(unit).join(s, n)
 }
