@@ -14,6 +14,17 @@ import (
 // footnotes leaves each footnote where it is written. The reader also shows those that nothing refers to.
 type footnotes struct{ parser.BlockParser }
 
+// Open reads the whole label. Behind the rest of a tab, goldmark stops short by the spaces that stand for it.
+func (f footnotes) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast.Node, parser.State) {
+	_, at := r.Position()
+	n, state := f.BlockParser.Open(parent, r, pc)
+	if n != nil && at.Padding > 0 {
+		r.SetPadding(0)
+		r.Advance(at.Padding)
+	}
+	return n, state
+}
+
 func (footnotes) Close(n ast.Node, _ text.Reader, pc parser.Context) {
 	if note, is := n.(*extended.Footnote); is {
 		footnotesOf(pc)[string(note.Ref)] = note

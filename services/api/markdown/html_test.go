@@ -58,3 +58,12 @@ func FuzzHTMLHasOnlyHarmlessTags(f *testing.F) {
 		}
 	})
 }
+
+func TestAFootnoteBehindATabReadsAsBehindSpaces(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{"- a[^1]\n\n\t[^1]: note", "- a[^1]\n\n\t[^1]:", "- a[^1]\n\n\t[^1]:b\nc"} {
+		if got, want := plainHTML(text), plainHTML(strings.ReplaceAll(text, "\t", "  ")); got != want {
+			t.Errorf("%q is\n%s, want\n%s", text, got, want)
+		}
+	}
+}
