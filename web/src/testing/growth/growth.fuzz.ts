@@ -30,6 +30,8 @@ function costOf(read: Read, text: string, calls = 1): number {
   return runInContext('measure()', context, { timeout }) as number
 }
 
+const leastOf = (read: Read, text: string) => Math.min(...Array.from({ length: 3 }, () => costOf(read, text)))
+
 /** A long text may be read in another way, as an address that is too long. From there it grows in proportion. */
 const isStep = (cost: number, ofTriple: number) => ofTriple > 2 * cost && ofTriple < 5 * cost
 
@@ -40,9 +42,9 @@ function growthOf({ read, size = defaultSize }: Reader, shape: Shape, floor = de
     for (let tries = 0; tries < 4 && ratio > maxRatio; tries++) {
       cost = Math.min(cost, costOf(read, textOf(shape, size)))
       ratio = cost < floor ? 0 : cost / costOf(read, textOf(shape, size / factor), factor)
-      if (cost > 20 * floor && ratio > 3 * maxRatio) break
+      if (cost > 1000 && ratio > 3 * maxRatio) break
     }
-    if (ratio > maxRatio && cost < 20 * floor && isStep(cost, costOf(read, textOf(shape, 3 * size)))) ratio = 0
+    if (ratio > maxRatio && cost < 20 * floor && isStep(cost, leastOf(read, textOf(shape, 3 * size)))) ratio = 0
     return { cost, ratio, words: `×${ratio.toFixed(0)}, ${cost.toFixed(0)} ms for ${JSON.stringify(shape)}` }
   } catch (err) {
     return { cost: timeout, ratio: Infinity, words: `${String(err)} for ${JSON.stringify(shape)}` }
