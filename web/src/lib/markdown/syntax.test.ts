@@ -125,3 +125,9 @@ it('goes on behind more open brackets than the reader nests', () => {
   const text = `${'['.repeat(150)} *a*`
   expect(noteLanguage.language.parser.parse(text).length).toBe(text.length)
 })
+
+it('reads what is nested in more than 100 blocks as text', () => {
+  const tree = noteLanguage.language.parser.parse(`${'- '.repeat(200)}a\n\n# b`).toString()
+  expect(tree.match(/ListItem/g)).toHaveLength(50)
+  expect(tree).toContain('ATXHeading1')
+})

@@ -6,6 +6,7 @@ import {
   InlineContext,
   type InlineParser,
   type LeafBlockParser,
+  Table,
 } from '@lezer/markdown'
 import { leadingBox } from './box'
 import type { StateInline } from 'markdown-it'
@@ -24,7 +25,7 @@ interface View {
   state: StateInline
   /** The ends of the texts of the links that are open. */
   links: number[]
-  pairings: Map<DelimiterType, Pairing>
+  pairing: Pairing
 }
 
 const views = new WeakMap<InlineContext, View>()
@@ -33,7 +34,7 @@ function viewOf(cx: InlineContext): View {
   const view = views.get(cx) ?? {
     state: new reader.inline.State(cx.text, reader, {}, []),
     links: [],
-    pairings: new Map<DelimiterType, Pairing>(),
+    pairing: new Pairing(),
   }
   views.set(cx, view)
   return view
@@ -49,14 +50,15 @@ function endOf(cx: InlineContext, pos: number): number {
 
 /** Adds a run of marks. The reader decides whether it can open and close. */
 function addMarks(cx: InlineContext, from: number, type: DelimiterType, canSplitWord: boolean): number {
-  const { state, links, pairings } = viewOf(cx)
-  const end = links.at(-1) ?? 0
+  const { state, links, pairing } = viewOf(cx)
+  const linkEnd = links.at(-1) ?? 0
   // An end before the marks would make a run of length 0, and the parser would never go on.
-  state.posMax = (end > from ? end : cx.end) - cx.offset
+  const end = linkEnd > from ? linkEnd : cx.end
+  state.posMax = end - cx.offset
   const { can_open, can_close, length } = state.scanDelims(from - cx.offset, canSplitWord)
   state.posMax = cx.text.length
-  if (!pairings.has(type)) pairings.set(type, new Pairing())
-  const { opens, closes } = pairings.get(type)!.add(length, { opens: can_open, closes: can_close })
+  const size = type.resolve === 'Emphasis' ? length : 1
+  const { opens, closes } = pairing.add({ sign: cx.char(from), from, size, end, opens: can_open, closes: can_close })
   return cx.addDelimiter(type, from, from + length, opens, closes)
 }
 
@@ -121,7 +123,8 @@ const reference = /^\[(?!\^)(?:\\.|[^[\]\\])+\](?!\()/
 function startsLink(cx: InlineContext, pos: number, mark: string): boolean {
   const { state, links } = viewOf(cx)
   const label = pos + mark.length
-  const end = reader.helpers.parseLinkLabel(state, label - 1 - cx.offset) + cx.offset
+  const endsAtLink = mark === '[' // only an image can have a link in it
+  const end = reader.helpers.parseLinkLabel(state, label - 1 - cx.offset, endsAtLink) + cx.offset
   if (end < label) return false // beyond its limit of nesting, the reader skips the rest as one piece
   const found = endOf(cx, pos) > pos + 1 || (end > label && reference.test(cx.slice(end + 1, end + 1000)))
   if (found) links.push(end)
@@ -244,6 +247,29 @@ const numberBelowItem: BlockParser = {
     cx.parentType().name === 'ListItem' && !line.baseIndent && /^ {0,3}\d{1,9}[.)] /.test(line.text),
 }
 
+/** As in the reader. A list and its item are two levels. */
+const maxNesting = 100
+
+/** The rest of a line below so many blocks is text. The parser would read all of it again for each further one. */
+const tooDeep: BlockParser = {
+  name: 'TooDeep',
+  before: 'LinkReference',
+  parse(cx, line) {
+    if (cx.depth <= maxNesting) return false
+    cx.addElement(cx.elt('Paragraph', cx.lineStart + line.pos, cx.lineStart + line.text.length))
+    cx.nextLine()
+    return true
+  },
+}
+
+const gfmTable = Table.parseBlock![0]!
+
+/** GFM's table, whose search for the row of dashes takes quadratic time in the spaces at the start of a line. */
+const table: BlockParser = {
+  ...gfmTable,
+  endLeaf: (cx, line, leaf) => !/^[>\s]{200}/.test(cx.peekLine()) && gfmTable.endLeaf!(cx, line, leaf),
+}
+
 /** In place of GFM's tasks, which lack `[/]` and `[-]`. */
 const task: BlockParser = {
   name: 'TaskList',
@@ -264,10 +290,10 @@ const taskText: LeafBlockParser = {
 export const noteLanguage = markdown({
   base: commonmarkLanguage,
   extensions: [
-    GFM,
+    GFM.map((extension) => (extension === Table ? { ...Table, parseBlock: [table] } : extension)),
     {
       defineNodes: ['Formula', 'FormulaMark', 'Highlight', 'HighlightMark', { name: 'Fold', block: true }, 'FoldMark', 'FoldTitle', 'FoldText'],
-      parseBlock: [fold, emptyItem, numberBelowItem, task],
+      parseBlock: [tooDeep, fold, emptyItem, numberBelowItem, task],
       parseInline: [
         inlineCode, formula, emphasis, strikethrough, highlight, spaces, link, image, bracket, autolink, noTags,
       ],
