@@ -52,8 +52,7 @@ export interface Reader {
 
 const [bareReader, bareEditor] = [createMarkdownIt({ linkify: true }).use(footnotes), parser.configure(GFM)]
 const markdownIt: Read = (text) => bareReader.render(text)
-/** The library has no highlights of its own, but pairs them with the same code as strikethroughs. */
-const lezer: Read = (text) => bareEditor.parse(text.replaceAll('==', '~~'))
+const lezer: Read = (text) => bareEditor.parse(text)
 const yaml: Read = (text) => parseDocument(text, { logLevel: 'silent', uniqueKeys: false, prettyErrors: false })
 
 const asValue = (text: string) => `---\nkey: ${text.replaceAll('\n', '\n ')}\n---\n`
