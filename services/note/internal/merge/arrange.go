@@ -126,7 +126,7 @@ func (u *unit) decide() {
 		u.presence = suggested
 	case u.in[base] == nil || u.isInAll() || u.shape().needed || u.shape().kind == kindList:
 		u.presence = present
-	case len(u.children) == 0 && !u.joined && !u.isWrittenBy(late) && !u.isWrittenBy(saved):
+	case len(u.children) == 0 && !u.stranded && !u.isWrittenBy(late) && !u.isWrittenBy(saved):
 		u.presence = absent
 	case u.in[saved] == nil:
 		u.presence = suggested

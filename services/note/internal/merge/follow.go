@@ -10,7 +10,7 @@ const maxFollowed = 20_000
 
 // followSentences handles paragraphs that the other side has divided or joined. It makes a side's change of a
 // sentence at the sentence's new place, and in the base, so that only the move is left to merge.
-func followSentences(root *unit, s side) {
+func followSentences(root *unit, s side, j *joins) {
 	var places, ownPlaces index // where the other side and this one have put sentences
 	for _, old := range root.in[base].all() {
 		u := old.unit
@@ -25,7 +25,9 @@ func followSentences(root *unit, s side) {
 		sentences := newUnits(parseSentences(old.text))
 		match(sentences, s, parseSentences(u.in[s].text))
 		for _, sentence := range sentences.in[base].children {
-			if bothMove := sentence.unit.in[s] == nil && ownPlaces[sentence.text] != nil; !bothMove {
+			bothMove := sentence.unit.in[s] == nil && ownPlaces[sentence.text] != nil
+			strands := s == late && j.refuses(removal{text: sentence.text, late: sentence.unit.each(textOf)[late]})
+			if !bothMove && !strands {
 				followSentence(u, s, sentence, places[sentence.text])
 			}
 		}

@@ -7,8 +7,11 @@ import (
 	"noteworks.dev/services/api/edit"
 )
 
+// agreement is texts.agree, or something stricter.
+type agreement func(texts) (text string, ok bool)
+
 // mergeTokens merges texts as diff3 does lines. Changes merge if an unchanged token is between them.
-func mergeTokens(t texts, split func(string) []string) (all []piece) {
+func mergeTokens(t texts, split func(string) []string, agree agreement) (all []piece) {
 	tokens := [3][]string{split(t[base]), split(t[late]), split(t[saved])}
 	var from, unchangedTo [3]int
 	mergeUntil := func(to [3]int) {
@@ -16,7 +19,7 @@ func mergeTokens(t texts, split func(string) []string) (all []piece) {
 		for s := range part {
 			part[s] = strings.Join(tokens[s][from[s]:to[s]], "")
 		}
-		if text, ok := part.agree(); !ok {
+		if text, ok := agree(part); !ok {
 			all = append(all, conflict(part)...)
 		} else if text != "" {
 			all = append(all, agreed(text))

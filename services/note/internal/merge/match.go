@@ -237,10 +237,7 @@ func similarity(a, b []string) float64 {
 }
 
 func commonWords(a, b []string) int {
-	left, common := map[string]int{}, 0
-	for _, word := range a {
-		left[word]++
-	}
+	left, common := countWords(a), 0
 	for _, word := range b {
 		if left[word] > 0 {
 			left[word]--

@@ -8,6 +8,7 @@
 //   - A task's box, date and assignees merge with each other, but not with a change of its words.
 //   - Changes to different units merge, and the same change on both sides counts once.
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
+//   - A unit whose words the late side has moved into a conflict stays, and its removal is a conflict, too.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
@@ -32,7 +33,7 @@ import (
 const (
 	// maxUnit is the number of characters up to which a unit is never divided.
 	maxUnit = 1000
-	// maxAttempts limits how often a merge tries again with larger units.
+	// maxAttempts limits how often a merge tries again: with larger units, or to keep stranded text.
 	maxAttempts = 4
 	// maxUnits limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
 	maxUnits = 50_000
@@ -53,7 +54,7 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	if text, ok := t.agree(); ok {
 		pieces = append(pieces, agreed(text))
 	} else {
-		pieces = append(pieces, mergeParts(t, parseBlocks, run{ctx: ctx})...)
+		pieces = append(pieces, mergeBlocks(ctx, t)...)
 	}
 	if err := ctx.Err(); err != nil {
 		return Result{}, err
@@ -70,10 +71,23 @@ func AsConflict(lateText, savedText string) Result {
 type run struct {
 	ctx   context.Context //nolint:containedctx // it lasts for one call of Merge
 	depth int             // of quotes
+	joins *joins
 }
 
 // stopped reports whether Merge is going to discard the result.
 func (r run) stopped() bool { return r.ctx.Err() != nil }
+
+// mergeBlocks merges texts without front matter.
+func mergeBlocks(ctx context.Context, t texts) []piece {
+	at := run{ctx: ctx, joins: newJoins()}
+	for range maxAttempts {
+		pieces := mergeParts(t, at.joins.parse, at)
+		if at.stopped() || !at.joins.review(pieces) {
+			return pieces
+		}
+	}
+	return conflict(t)
+}
 
 // mergeParts merges texts by the nodes that parse finds.
 func mergeParts(t texts, parse parser, at run) []piece {
@@ -83,11 +97,11 @@ func mergeParts(t texts, parse parser, at run) []piece {
 			return nil
 		}
 		if strings.Count(text, "\n") >= maxUnits {
-			return mergeTokens(t, linesOf)
+			return mergeTokens(t, linesOf, at.joins.agree)
 		}
 		roots[s] = parse(text)
 		if len(roots[s].children) > maxUnits {
-			return mergeTokens(t, spacedSentences)
+			return mergeTokens(t, spacedSentences, at.joins.agree)
 		}
 	}
 	return mergeTrees(t, roots, parse, at)
@@ -107,22 +121,20 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 	addUnits(root)
 	for _, s := range changed() {
 		separateReplaced(root, s)
-		followSentences(root, s)
+		followSentences(root, s, at.joins)
 	}
 	for range maxAttempts {
 		if at.stopped() {
 			return nil
 		}
+		at.joins.markStranded(root)
 		arrange(root)
 		w := write(root, at)
-		if keepJoined(w.suggestions) {
-			arrange(root)
-			w = write(root, at)
-		}
 		misplaced := w.misplaced(parse)
 		if len(misplaced) == 0 {
 			return w.pieces
 		}
+		at.joins.learn(w.pieces) // a stranded unit may be what is missing
 		if !suggestAdditions(misplaced) && !collapseOwners(misplaced) {
 			break
 		}
@@ -190,9 +202,11 @@ func mergeUnit(u *unit, at run) []piece {
 		return []piece{agreed(u.shape().text)}
 	}
 	t := u.each(textOf)
-	if text, ok := t.agree(); ok && !u.in[late].unfit {
+	text, ok := at.joins.agree(t)
+	if ok && !u.in[late].unfit {
 		return []piece{agreed(text)}
 	}
+	strands := !ok && !u.isWrittenBy(saved)
 	switch u.shape().kind {
 	case kindItem:
 		if pieces, ok := mergeTask(t); ok {
@@ -204,7 +218,7 @@ func mergeUnit(u *unit, at run) []piece {
 	case kindCode:
 		return mergeParts(t, parseLines, at)
 	case kindTable, kindRow:
-		if isAnotherRow(u, late) || isAnotherRow(u, saved) {
+		if strands || isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
 		return mergeCells(t)
@@ -213,17 +227,17 @@ func mergeUnit(u *unit, at run) []piece {
 	case kindOpaque:
 		return conflict(t)
 	default:
-		return mergeWhole(t)
+		return mergeWhole(t, at.joins.agree)
 	}
 }
 
 // mergeWhole merges a sentence, heading, cell or line of code.
-func mergeWhole(t texts) []piece {
-	if text, ok := t.agree(); ok {
+func mergeWhole(t texts, agree agreement) []piece {
+	if text, ok := agree(t); ok {
 		return []piece{agreed(text)}
 	}
-	if utf8.RuneCountInString(t[base]) > maxUnit {
-		return mergeTokens(t, spacedWords)
+	if utf8.RuneCountInString(t[base]) > maxUnit && t[saved] != t[base] {
+		return mergeTokens(t, spacedWords, texts.agree)
 	}
 	return conflict(t)
 }
@@ -234,12 +248,12 @@ func mergeQuote(t texts, at run) []piece {
 	var inner texts
 	for s, text := range t {
 		if at.depth >= maxDepth || strings.Count("\n"+text, "\n"+marker) != strings.Count(text, "\n")+1 {
-			return mergeWhole(t)
+			return mergeWhole(t, at.joins.agree)
 		}
 		inner[s] = strings.ReplaceAll(text[len(marker):], "\n"+marker, "\n")
 	}
 	all := []piece{agreed(marker)}
-	for _, p := range mergeParts(inner, parseBlocks, run{at.ctx, at.depth + 1}) {
+	for _, p := range mergeParts(inner, at.joins.parse, run{at.ctx, at.depth + 1, at.joins}) {
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+marker)
 		p.late = strings.ReplaceAll(p.late, "\n", "\n"+marker)
 		all = append(all, p)

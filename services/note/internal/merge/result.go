@@ -24,11 +24,14 @@ type Conflict struct {
 }
 
 // piece is a part of the result, and what the late side has in its place. If they differ, it is a conflict.
-type piece struct{ text, late string }
+type piece struct {
+	text, late string
+	base       string // of a conflict
+}
 
 func agreed(text string) piece { return piece{text: text, late: text} }
 
-func conflict(t texts) []piece { return []piece{{text: t[saved], late: t[late]}} }
+func conflict(t texts) []piece { return []piece{{text: t[saved], late: t[late], base: t[base]}} }
 
 func resultOf(all []piece) (r Result) {
 	var text, theirs, ours strings.Builder

@@ -400,7 +400,7 @@ func TestASentenceThatIsJoinedToAConflictStaysInTheText(t *testing.T) {
 			"an item and its introduction",
 			"Buy:\n- ripe green pears\n\nCall Ann.", "Buy:\n- ripe green figs\n\nCall Ann.",
 			"Buy: ripe green pears\n\nCall Ben.",
-			"Buy:{\n\nripe green figs→ ripe green pears}\n\nCall Ben.",
+			"Buy:{\n- ripe green figs→ ripe green pears}\n\nCall Ben.",
 		},
 		{
 			"with another word",
@@ -429,6 +429,62 @@ func TestASentenceThatIsJoinedToAConflictStaysInTheText(t *testing.T) {
 	})
 }
 
+func TestWhatIsMovedIntoAConflictFromElsewhereStaysInTheText(t *testing.T) {
+	t.Parallel()
+	const pears, figs = "Sell the ripe pears now.", "Sell the ripe figs now."
+	const joined, conflict = "Buy apples: " + pears, "{Sell the ripe figs→Buy apples: Sell the ripe pears} now."
+	const town, rows = "Go to the old town today.", "| a | b |\n| - | - |\n"
+	requireMerges(t, []example{
+		{
+			"a heading, above its section",
+			"## A\n\nHello.\n\n## Budget\n\nIt is 100 EUR.\n\nPay in May.",
+			"## A\n\nHello.\n\n## Budget\n\nIt is 120 EUR.\n\nPay in May.\n\nSaved.",
+			"## A\n\nHello.\n\nBudget: It is 100 EUR.\n\nLate.\n\nPay in May.",
+			"## A\n\nHello.{\n\n## Budget→}\n\n{It is 120→Budget: It is 100} EUR.\n\nLate.\n\nPay in May.\n\nSaved.",
+		},
+		{
+			"a heading, into a deleted one",
+			"# Plan\n\n# Costs for next year", "# Plan", "# Plan, Costs for next year",
+			"# Plan{→, Costs for next year}",
+		},
+		{
+			"across a sentence",
+			"Buy apples. Stay here. " + pears, "Buy apples. Stay here. " + figs, "Stay here. " + joined,
+			"{Buy apples. →}Stay here. " + conflict,
+		},
+		{
+			"from another paragraph",
+			town + " Buy apples.\n\n" + pears, town + " Buy apples.\n\n" + figs, town + "\n\n" + joined,
+			town + "{ Buy apples.→}\n\n" + conflict,
+		},
+		{
+			"from a quote",
+			"> " + town + " Buy apples.\n\n" + pears, "> " + town + " Buy apples.\n\n" + figs,
+			"> " + town + "\n\n" + joined, "> " + town + "{ Buy apples.→}\n\n" + conflict,
+		},
+		{
+			"from a table",
+			rows + "| Buy | apples |\n\n" + pears, rows + "| Buy | apples |\n\n" + figs, rows + "\n" + joined,
+			"| a | b |\n| - | - |{\n| Buy | apples |→}\n\n" + conflict,
+		},
+		{
+			"with new text in its place",
+			"Buy apples.\n\n" + pears, "Buy apples.\n\n" + figs, "Good morning.\n\n" + joined,
+			"{Buy apples→Good morning}.\n\n" + conflict,
+		},
+		{
+			"unchanged, into a deleted paragraph",
+			town + " Buy apples.\n\n" + pears, town + " Buy apples.", town + "\n\nBuy apples. " + pears,
+			town + "{ Buy apples→\n\nBuy apples. Sell the ripe pears now}.",
+		},
+		{
+			"that the saved side has moved, too",
+			"- Buy red apples. Call Ann.", "Call Ann.", "- Buy red apples, call Ann.",
+			"Call Ann.{→\n\n- Buy red apples, call Ann.}",
+		},
+	})
+}
+
 func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 	t.Parallel()
 	requireMerges(t, []example{
@@ -450,8 +506,13 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 		},
 		{
 			"a heading",
-			"# Budget\n\nIt is 100 EUR.", "# Budget\n\nIt is 120 EUR.", "It is 150 EUR of budget.",
-			"It is {120 EUR→150 EUR of budget}.",
+			"# Budget\n\nIt is 100 EUR.", "# Budget\n\nIt is 120 EUR.", "It is 150 EUR.",
+			"It is {120→150} EUR.",
+		},
+		{
+			"a sentence that shares its short words",
+			"The password is hunter2.\n\nStay.\n\nIt is 100.", "The password is hunter2.\n\nStay.\n\nIt is 120.",
+			"Stay.\n\nIt is the 150.", "Stay.\n\nIt is {120→the 150}.",
 		},
 	})
 }

@@ -20,8 +20,9 @@ var (
 	opener = regexp.MustCompile(`^(?:The|This|That|These|There|Then|They|We|It|He|She|You|Our|But|If|Please` +
 		`|Der|Die|Das|Eine?|Wir|Ich|Er|Es|Dann|Aber|Bitte) `)
 	footnoteAfterStop = regexp.MustCompile(`\.\[\^[^\]\s]+\]`)
-	// strandedStop matches a full stop, and a long way behind it without a letter or another one.
-	strandedStop = regexp.MustCompile(`[.․﹒．][^.․﹒．\p{Lu}\p{Ll}\p{Lo}]{100}`)
+	// loneStop matches a full stop, and a long way behind it without a letter or another one.
+	loneStop = regexp.MustCompile(`[.․﹒．][^.․﹒．\p{Lu}\p{Ll}\p{Lo}]{100}`)
+	exclaim  = strings.NewReplacer(".", "!", "․", "！", "﹒", "！", "．", "！")
 	// span matches inline Markdown that must stay in one unit.
 	span = regexp.MustCompile("`[^`]+`" + `|!?\[[^\[\]]*\](?:\([^()]*\))?|\([^()]*\)|\*+[^*\s][^*]*\*+|~~[^~]+~~` +
 		`|\b_+[^_]+_+\b`)
@@ -111,7 +112,7 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 	})
 	spans := span.FindAllStringIndex(text, -1)
 	start := 0
-	for segments := sentences.FromString(withoutStrandedStops(plain)); segments.Next(); {
+	for segments := sentences.FromString(withoutLoneStops(plain)); segments.Next(); {
 		end := segments.End()
 		for len(spans) > 0 && spans[0][1] <= end {
 			spans = spans[1:]
@@ -129,11 +130,10 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 	return b.finish()
 }
 
-// withoutStrandedStops turns each strandedStop into an exclamation mark of the same length. Behind a full stop, the
+// withoutLoneStops turns each loneStop into an exclamation mark of the same length. Behind a full stop, the
 // library looks for the next letter again at each space and closing mark, which takes quadratic time.
-func withoutStrandedStops(plain string) string {
-	exclaim := strings.NewReplacer(".", "!", "․", "！", "﹒", "！", "．", "！")
-	return strandedStop.ReplaceAllStringFunc(plain, exclaim.Replace)
+func withoutLoneStops(plain string) string {
+	return loneStop.ReplaceAllStringFunc(plain, exclaim.Replace)
 }
 
 // plainRune lets the marks of emphasis close a sentence, as quotation marks do.

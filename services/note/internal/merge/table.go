@@ -58,7 +58,7 @@ func mergeCells(rows texts) (all []piece) {
 				cell[saved] = cell[late]
 			}
 		}
-		all = append(append(all, agreed("|")), mergeWhole(cell)...)
+		all = append(append(all, agreed("|")), mergeWhole(cell, texts.agree)...)
 	}
 	return all[1:]
 }

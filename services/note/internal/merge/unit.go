@@ -43,8 +43,8 @@ const (
 type unit struct {
 	in [3]*node // nil where a text does not have it
 
-	// joined means that the late side has its words in a neighbour, which is only suggested.
-	joined   bool
+	// stranded means that the late side has moved its words into a suggestion.
+	stranded bool
 	presence presence
 	parent   *unit
 	children []*unit

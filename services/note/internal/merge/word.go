@@ -64,6 +64,14 @@ func wordsOf(text string) (all []string) {
 	return all
 }
 
+func countWords(all []string) map[string]int {
+	counts := map[string]int{}
+	for _, word := range all {
+		counts[word]++
+	}
+	return counts
+}
+
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 
 // CutsCharacter reports whether an offset in bytes is inside what people see as one character.

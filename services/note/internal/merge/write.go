@@ -13,8 +13,6 @@ type writer struct {
 	last, lastAccepted *unit
 	// placed are the units of the result.
 	placed []placement
-	// suggestions has the late text that is not in the result, by its unit.
-	suggestions map[*unit]string
 }
 
 // placement has the offsets of a unit and of its owner in the result.
@@ -31,7 +29,7 @@ type inherited struct {
 }
 
 func write(root *unit, at run) *writer {
-	w := &writer{root: root, run: at, suggestions: map[*unit]string{}}
+	w := &writer{root: root, run: at}
 	w.writeChildren(root, inherited{presence: present, ownerStart: -1})
 	end, _ := root.each(func(n *node) string { return n.gap }).agree()
 	w.add(agreed(end))
@@ -63,8 +61,7 @@ func (w *writer) writeChildren(parent *unit, from inherited) {
 // writeUnit returns the unit's offset in the result.
 func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 	if as.presence == suggested {
-		w.add(piece{late: w.gap(w.lastAccepted, u) + marker + u.shape().text})
-		w.suggestions[u] = u.shape().text
+		w.add(piece{late: w.gap(w.lastAccepted, u) + marker + u.shape().text, base: u.each(textOf)[base]})
 		w.lastAccepted = u
 		return w.length
 	}
@@ -81,21 +78,8 @@ func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 		u.merged = mergeUnit(u, w.run)
 	}
 	w.add(u.merged...)
-	if text := suggestedIn(u.merged); text != "" {
-		w.suggestions[u] = text
-	}
 	w.lastAccepted = u
 	return start
-}
-
-func suggestedIn(pieces []piece) string {
-	var all []string
-	for _, p := range pieces {
-		if p.late != p.text {
-			all = append(all, p.late)
-		}
-	}
-	return strings.Join(all, " ")
 }
 
 // gap returns the white space between two units: that of a side in which they are neighbours, or else what one of
@@ -110,7 +94,7 @@ func (w *writer) gap(before, u *unit) string {
 	switch {
 	case follows(late) && (!follows(saved) || follows(base) && u.in[saved].gap == u.in[base].gap):
 		return u.in[late].gap
-	case follows(saved) && (!before.joined || n.kind == u.in[saved].kind): // a former item may need an empty line
+	case follows(saved) && (!before.stranded || n.kind == u.in[saved].kind): // a former item may need an empty line
 		return u.in[saved].gap
 	case n.prev != nil && n.prev.kind == prev.kind:
 		return n.gap
