@@ -22,7 +22,7 @@ var (
 	footnoteAfterStop = regexp.MustCompile(`\.\[\^[^\]\s]+\]`)
 	// loneStop matches a full stop, and a long way behind it without a letter or another one.
 	loneStop = regexp.MustCompile(`[.․﹒．][^.․﹒．\p{Lu}\p{Ll}\p{Lo}]{100}`)
-	exclaim  = strings.NewReplacer(".", "!", "․", "！", "﹒", "！", "．", "！")
+	exclaim  = strings.NewReplacer(".", "!", "․", "！", "﹒", "！", "．", "！") //nolint:gochecknoglobals // a constant
 	// span matches inline Markdown that must stay in one unit.
 	span = regexp.MustCompile("`[^`]+`" + `|!?\[[^\[\]]*\](?:\([^()]*\))?|\([^()]*\)|\*+[^*\s][^*]*\*+|~~[^~]+~~` +
 		`|\b_+[^_]+_+\b`)
