@@ -1,5 +1,4 @@
-import { InlineContext } from '@lezer/markdown'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { noteLanguage } from './syntax'
 
 const countOf = (name: string, text: string) =>
@@ -13,6 +12,8 @@ it.each([
   ['StrongEmphasis', '***a*** '],
   ['Emphasis', '*a [b*](/c) d* '],
   ['Highlight', '==a *b== '],
+  ['Link', '[*a](/b) a* '],
+  ['Emphasis', '*a** '],
 ])('finds each %s of a very long paragraph', (name, piece) => {
   expect(countOf(name, piece.repeat(2000))).toBe(2000)
 })
@@ -21,21 +22,7 @@ it('reads a run of thousands of marks as text', () => {
   expect(countOf('StrongEmphasis', `${'*'.repeat(4000)}a${'*'.repeat(4000)}`)).toBe(0)
 })
 
-it('reads the marks behind the first 50,000 of a paragraph as text', () => {
+it('reads what is behind the first 50,000 marks and brackets of a paragraph as text', () => {
   expect(countOf('Emphasis', '*a* '.repeat(25_010))).toBe(25_000)
-})
-
-it.each([
-  ['cross', '*=='],
-  ['add up to three', 'a*a**'],
-  ['end in a link', '[*a](/b) a* '],
-  ['leave a rest', '*a** '],
-])('spares the parser the search for partners of marks that %s', (_, piece) => {
-  const added = vi.spyOn(InlineContext.prototype, 'addDelimiter')
-  onTestFinished(() => added.mockRestore())
-  const tree = noteLanguage.language.parser.parse(piece.repeat(2000)).toString()
-  const closing = added.mock.calls.filter((call) => call[4]).reduce((sum, [, from, to]) => sum + to - from, 0)
-  const paired = (name: string) => tree.split(new RegExp(`\\b${name}\\(`)).length - 1
-  const used = paired('Emphasis') + 2 * (paired('StrongEmphasis') + paired('Highlight'))
-  expect(closing - used).toBeLessThan(500)
+  expect(countOf('Link', '*a* '.repeat(24_990) + '[a](/b)'.repeat(30))).toBe(20)
 })

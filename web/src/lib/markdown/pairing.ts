@@ -1,28 +1,30 @@
-// The editor's parser searches all of a paragraph for each closing mark, so thousands of unpaired ones would stall it.
-const [maxStrays, maxOpen] = [100, 1000]
-// It also moves all later runs for each `***`.
-const maxRuns = 50_000
+import type { DelimiterType, InlineContext } from '@lezer/markdown'
 
-/** What a run of marks such as `**` may do. */
-export interface Sides {
+/** Formats may nest as deeply as marks are open, and the parser's tree is built by recursion. */
+const maxOpen = 1000
+
+export type Format = 'Emphasis' | 'Strikethrough' | 'Highlight'
+
+/** A run of marks such as `**`. It shrinks when they are paired. */
+export interface Run {
+  format: Format
+  /** The code of its character. */
+  sign: number
+  /** How many marks it had, and how many are left. `==` and `~~` are one. */
+  size: number
+  left: number
+  from: number
+  to: number
   opens: boolean
   closes: boolean
 }
 
-export interface Run extends Sides {
-  /** The code of its character. */
-  sign: number
-  from: number
-  /** How many marks it has. `==` and `~~` are one. */
-  size: number
-  /** The end of the link's text that it is in, or of the paragraph. It pairs only there. */
-  end: number
-}
-
-interface Opener extends Run {
-  /** How many of its marks are still open, and how many of the earlier runs. */
-  left: number
+interface Opener {
+  run: Run
+  /** How many marks of the earlier runs are open. */
   before: number
+  /** Its own type, by which the parser finds its place. */
+  delimiter: DelimiterType
 }
 
 /** CommonMark's rule for which runs make a pair. */
@@ -33,50 +35,63 @@ function fits(opener: Run, closer: Run): boolean {
 }
 
 /**
- * Pairs one paragraph's marks as the parser will. It takes a side from a run only beyond limits that no ordinary text
- * reaches.
+ * Pairs the marks of a paragraph or of a link's text as they come. The parser would do it at the end, in quadratic
+ * time.
  */
 export class Pairing {
+  private readonly cx: InlineContext
   private readonly open: Opener[] = []
-  private strays = 0
-  private runs = 0
   /** For each kind of run, the place before which it has already found no partner. */
-  private readonly floors = new Map<string, number>()
+  private readonly floors = new Map<number, number>()
 
-  add(run: Run): Sides {
-    this.runs++
-    if (this.runs > maxRuns) return { opens: false, closes: false }
-    while (this.open.length && this.open.at(-1)!.end <= run.from) this.open.pop()
-    const left = run.closes ? this.close(run) : run.size
-    const closes = run.closes && (!left || this.strays <= maxStrays)
-    const last = this.open.at(-1)
-    const before = last ? last.before + last.left : 0
-    const opens = run.opens && before + left <= maxOpen
-    if (opens && left) this.open.push({ ...run, closes, left, before })
-    return { opens, closes }
+  constructor(cx: InlineContext) {
+    this.cx = cx
   }
 
-  /** Returns how many marks of a run find no partner. Beyond the limit, it closes with all of them or none. */
-  private close(run: Run): number {
-    const kind = `${run.sign} ${run.size % 3} ${run.opens} ${run.end}`
+  add(run: Run): void {
+    while (run.closes && run.left) {
+      const opener = this.partnerOf(run)
+      if (!opener) break
+      this.pair(opener, run)
+    }
+    if (run.opens && run.left) this.keepOpen(run)
+  }
+
+  /** The open marks between the two become text. */
+  private partnerOf(closer: Run): Opener | undefined {
+    const kind = closer.sign * 6 + (closer.size % 3) * 2 + Number(closer.opens)
     const floor = this.floors.get(kind) ?? 0
-    let [left, reached, kept] = [run.size, -1, 0]
-    for (let at = this.open.length - 1; left && this.open[at]?.end === run.end; at--) {
-      const opener = this.open[at]!
-      if (opener.from < floor) break
-      if (!fits(opener, run)) continue
-      const paired = Math.min(left, opener.left)
-      left -= paired
-      reached = at
-      kept = opener.left - paired
+    for (let at = this.open.length - 1; at >= 0 && this.open[at]!.run.from >= floor; at--) {
+      if (!fits(this.open[at]!.run, closer)) continue
+      this.open.length = at + 1
+      return this.open[at]
     }
-    if (left) {
-      this.strays++
-      this.floors.set(kind, run.from)
-    }
-    if (reached < 0 || (left && this.strays > maxStrays)) return run.size
-    this.open[reached]!.left = kept
-    this.open.length = kept ? reached + 1 : reached
-    return left
+    this.floors.set(kind, closer.from)
+    return undefined
+  }
+
+  private pair({ run: opener, delimiter }: Opener, closer: Run): void {
+    const { cx } = this
+    const marks = Math.min(2, opener.left, closer.left)
+    const widthOf = (run: Run) => (run.format === 'Emphasis' ? marks : run.to - run.from)
+    const [from, to] = [opener.to - widthOf(opener), closer.from + widthOf(closer)]
+    const mark = `${closer.format}Mark`
+    const content = cx.takeContent(cx.findOpeningDelimiter(delimiter)! + 1)
+    const parts = [cx.elt(mark, from, opener.to), ...content, cx.elt(mark, closer.from, to)]
+    cx.addElement(cx.elt(marks === 2 ? 'StrongEmphasis' : closer.format, from, to, parts))
+    opener.to = from
+    opener.left -= marks
+    closer.from = to
+    closer.left -= marks
+    if (!opener.left) this.open.pop()
+  }
+
+  private keepOpen(run: Run): void {
+    const last = this.open.at(-1)
+    const before = last ? last.before + last.run.left : 0
+    if (before + run.left > maxOpen) return
+    const delimiter = {}
+    this.cx.addDelimiter(delimiter, run.from, run.to, true, false)
+    this.open.push({ run, before, delimiter })
   }
 }

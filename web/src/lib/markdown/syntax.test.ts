@@ -126,6 +126,11 @@ it('goes on behind more open brackets than the reader nests', () => {
   expect(noteLanguage.language.parser.parse(text).length).toBe(text.length)
 })
 
+it('reads images in three others as text', () => {
+  const tree = noteLanguage.language.parser.parse(`a ${'!['.repeat(9)}b${'](/c)'.repeat(9)} ![d](/e)`).toString()
+  expect(tree.match(/Image/g)).toHaveLength(4)
+})
+
 it('reads what is nested in more than 100 blocks as text', () => {
   const tree = noteLanguage.language.parser.parse(`${'- '.repeat(200)}a\n\n# b`).toString()
   expect(tree.match(/ListItem/g)).toHaveLength(50)

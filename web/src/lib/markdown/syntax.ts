@@ -14,7 +14,7 @@ import { emptyItemLine } from './emptyItems'
 import { formulaAt } from './formulas'
 import { plainSignsAt } from './highlights'
 import { languageOf } from './languages'
-import { Pairing } from './pairing'
+import { type Format, Pairing } from './pairing'
 import { markdown as reader } from './render'
 import { foldIn, lineBreakAt, pictureAt } from './tags'
 
@@ -23,21 +23,33 @@ const code = (mark: string) => mark.charCodeAt(0)
 /** The reader's view of a text that the editor parses. */
 interface View {
   state: StateInline
-  /** The ends of the texts of the links that are open. */
-  links: number[]
+  /** If it is one link, the end of that link's text. */
+  textEnd: number
   pairing: Pairing
+  /** How many runs of marks and opening brackets it has had. */
+  count: number
 }
+
+/** Behind so many, the rest of a paragraph is text, because each key parses all of it again. */
+const maxCount = 50_000
 
 const views = new WeakMap<InlineContext, View>()
 
 function viewOf(cx: InlineContext): View {
   const view = views.get(cx) ?? {
     state: new reader.inline.State(cx.text, reader, {}, []),
-    links: [],
-    pairing: new Pairing(),
+    textEnd: -1,
+    pairing: new Pairing(cx),
+    count: 0,
   }
   views.set(cx, view)
   return view
+}
+
+function isBeyondLimit(cx: InlineContext): boolean {
+  const view = viewOf(cx)
+  view.count++
+  return view.count > maxCount
 }
 
 /** The end of what the reader takes for one piece at this place. */
@@ -49,45 +61,42 @@ function endOf(cx: InlineContext, pos: number): number {
 }
 
 /** Adds a run of marks. The reader decides whether it can open and close. */
-function addMarks(cx: InlineContext, from: number, type: DelimiterType, canSplitWord: boolean): number {
-  const { state, links, pairing } = viewOf(cx)
-  const linkEnd = links.at(-1) ?? 0
+function addMarks(cx: InlineContext, from: number, format: Format, canSplitWord: boolean): number {
+  if (isBeyondLimit(cx)) return cx.end
+  const { state, textEnd, pairing } = viewOf(cx)
   // An end before the marks would make a run of length 0, and the parser would never go on.
-  const end = linkEnd > from ? linkEnd : cx.end
-  state.posMax = end - cx.offset
+  state.posMax = (textEnd > from ? textEnd : cx.end) - cx.offset
   const { can_open, can_close, length } = state.scanDelims(from - cx.offset, canSplitWord)
   state.posMax = cx.text.length
-  const size = type.resolve === 'Emphasis' ? length : 1
-  const { opens, closes } = pairing.add({ sign: cx.char(from), from, size, end, opens: can_open, closes: can_close })
-  return cx.addDelimiter(type, from, from + length, opens, closes)
+  const [sign, to, size] = [cx.char(from), from + length, format === 'Emphasis' ? length : 1]
+  pairing.add({ format, sign, size, left: size, from, to, opens: can_open, closes: can_close })
+  return to
 }
 
 const emphasis: InlineParser = {
   name: 'Emphasis',
   parse(cx, next, pos) {
-    if (next === code('*')) return addMarks(cx, pos, InlineContext.emphasisAsterisk, true)
-    return next === code('_') ? addMarks(cx, pos, InlineContext.emphasisUnderscore, false) : -1
+    if (next === code('*')) return addMarks(cx, pos, 'Emphasis', true)
+    return next === code('_') ? addMarks(cx, pos, 'Emphasis', false) : -1
   },
 }
 
-const strikethroughMark: DelimiterType = { resolve: 'Strikethrough', mark: 'StrikethroughMark' }
 const strikethrough: InlineParser = {
   name: 'Strikethrough',
   parse(cx, next, pos) {
     if (next !== code('~')) return -1
     let end = pos + 1
     while (cx.char(end) === next) end++
-    return (end - pos) % 2 ? pos + 1 : addMarks(cx, pos, strikethroughMark, true) // an odd one is text
+    return (end - pos) % 2 ? pos + 1 : addMarks(cx, pos, 'Strikethrough', true) // an odd one is text
   },
 }
 
-const highlightMark: DelimiterType = { resolve: 'Highlight', mark: 'HighlightMark' }
 const highlight: InlineParser = {
   name: 'Highlight',
   parse(cx, next, pos) {
     if (next !== code('=')) return -1
     const plain = plainSignsAt(cx.text, pos - cx.offset)
-    return plain ? pos + plain : addMarks(cx, pos, highlightMark, true)
+    return plain ? pos + plain : addMarks(cx, pos, 'Highlight', true)
   },
 }
 
@@ -119,31 +128,52 @@ const spaces: InlineParser = {
 /** The second part of a link whose address is elsewhere in the note: `[text][label]`. `[^1]` is a footnote. */
 const reference = /^\[(?!\^)(?:\\.|[^[\]\\])+\](?!\()/
 
-/** Whether the reader finds a link or an image here. */
-function startsLink(cx: InlineContext, pos: number, mark: string): boolean {
-  const { state, links } = viewOf(cx)
+/** Where a link or an image ends, and where its text does, if the reader finds one here. */
+function linkAt(cx: InlineContext, pos: number, mark: string): { textEnd: number; end: number } | undefined {
   const label = pos + mark.length
   const endsAtLink = mark === '[' // only an image can have a link in it
-  const end = reader.helpers.parseLinkLabel(state, label - 1 - cx.offset, endsAtLink) + cx.offset
-  if (end < label) return false // beyond its limit of nesting, the reader skips the rest as one piece
-  const found = endOf(cx, pos) > pos + 1 || (end > label && reference.test(cx.slice(end + 1, end + 1000)))
-  if (found) links.push(end)
-  return found
+  const textEnd = reader.helpers.parseLinkLabel(viewOf(cx).state, label - 1 - cx.offset, endsAtLink) + cx.offset
+  if (textEnd < label) return undefined // beyond its limit of nesting, the reader skips the rest as one piece
+  const end = endOf(cx, pos)
+  if (end > pos + 1) return { textEnd, end: Math.max(end, textEnd + 1) }
+  const second = textEnd > label && reference.exec(cx.slice(textEnd + 1, textEnd + 1000))
+  return second ? { textEnd, end: textEnd + 1 + second[0].length } : undefined
+}
+
+/** How many links and images may be in each other, and how many are around the text that is being parsed. */
+const maxLinkDepth = 3
+let linkDepth = 0
+
+/** Each link is parsed as a text of its own, because at its end the parser looks at all that is before it. */
+function addLink(cx: InlineContext, pos: number, mark: string, type: DelimiterType): number {
+  if (isBeyondLimit(cx)) return cx.end
+  const found = linkAt(cx, pos, mark)
+  if (!found) return -1
+  if (pos === cx.offset && found.end === cx.end) {
+    viewOf(cx).textEnd = found.textEnd
+    return cx.addDelimiter(type, pos, pos + mark.length, true, false)
+  }
+  if (linkDepth === maxLinkDepth) return -1
+  if (mark === '[' && cx.text.startsWith('[')) viewOf(cx).textEnd = -1 // a link around another one is text
+  linkDepth++
+  try {
+    for (const element of cx.parser.parseInline(cx.slice(pos, found.end), pos)) cx.addElement(element)
+  } finally {
+    linkDepth--
+  }
+  return found.end
 }
 
 const link: InlineParser = {
   name: 'Link',
-  parse(cx, next, pos) {
-    if (next !== code('[') || !startsLink(cx, pos, '[')) return -1
-    return cx.addDelimiter(InlineContext.linkStart, pos, pos + 1, true, false)
-  },
+  parse: (cx, next, pos) => (next === code('[') ? addLink(cx, pos, '[', InlineContext.linkStart) : -1),
 }
 
 const image: InlineParser = {
   name: 'Image',
   parse(cx, next, pos) {
-    if (next !== code('!') || cx.char(pos + 1) !== code('[') || !startsLink(cx, pos, '![')) return -1
-    return cx.addDelimiter(InlineContext.imageStart, pos, pos + 2, true, false)
+    if (next !== code('!') || cx.char(pos + 1) !== code('[')) return -1
+    return addLink(cx, pos, '![', InlineContext.imageStart)
   },
 }
 
@@ -153,9 +183,9 @@ const bracket: InlineParser = {
   before: 'LinkEnd',
   parse(cx, next, pos) {
     if (next !== code(']')) return -1
-    const { links } = viewOf(cx)
-    if (links.at(-1) !== pos) return pos + 1
-    links.pop()
+    const view = viewOf(cx)
+    if (view.textEnd !== pos) return pos + 1
+    view.pairing = new Pairing(cx)
     return -1
   },
 }
