@@ -34,11 +34,11 @@ func indentOf(text string) string { return text[:len(text)-len(strings.TrimLeft(
 type blockParser struct {
 	*builder
 	headings, items []*node // those that the next block can belong to
-	// sectionless has the texts of the headings that count as plain blocks.
-	sectionless map[string]bool
+	// sectionless has the offsets of the headings that count as plain blocks.
+	sectionless map[int]bool
 }
 
-func parseBlocks(text string, sectionless map[string]bool) *node {
+func parseBlocks(text string, sectionless map[int]bool) *node {
 	p := blockParser{builder: newBuilder(text), sectionless: sectionless}
 	p.headings = []*node{p.root}
 	for at := 0; at < len(text); {
@@ -136,7 +136,7 @@ func (p *blockParser) closingFence(l line) line {
 }
 
 func (p *blockParser) addHeading(level int, l line, marker string, end int) {
-	if p.sectionless[p.source[l.start+len(l.indent+marker):end]] {
+	if p.sectionless[l.start] {
 		p.add(p.headings[len(p.headings)-1], kindHeading, l.start, len(l.indent+marker), end)
 		return
 	}

@@ -33,8 +33,10 @@ import (
 const (
 	// maxUnit is the number of characters up to which a unit is never divided.
 	maxUnit = 1000
-	// maxAttempts limits how often a merge tries again: with larger units, or to keep stranded text.
+	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
+	// maxReviews limits how often a merge is repeated to keep stranded text. The last one removes nothing.
+	maxReviews = 3
 	// maxUnits limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
 	maxUnits = 50_000
 )
@@ -50,11 +52,11 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 		blocks[s] = frontmatter.Find(text)
 		t[s] = text[len(blocks[s].Text):]
 	}
-	pieces := mergeProperties(blocks)
-	if text, ok := t.agree(); ok {
-		pieces = append(pieces, agreed(text))
-	} else {
-		pieces = append(pieces, mergeBlocks(ctx, t)...)
+	at := run{ctx: ctx, joins: newJoins()}
+	pieces := mergeAll(blocks, t, at)
+	for attempt := 1; !at.stopped() && at.joins.review(pieces); attempt++ {
+		at.joins.keepsAll = attempt == maxReviews
+		pieces = mergeAll(blocks, t, at)
 	}
 	if err := ctx.Err(); err != nil {
 		return Result{}, err
@@ -77,16 +79,13 @@ type run struct {
 // stopped reports whether Merge is going to discard the result.
 func (r run) stopped() bool { return r.ctx.Err() != nil }
 
-// mergeBlocks merges texts without front matter.
-func mergeBlocks(ctx context.Context, t texts) []piece {
-	at := run{ctx: ctx, joins: newJoins()}
-	for range maxAttempts {
-		pieces := mergeParts(t, at.joins.parse, at)
-		if at.stopped() || !at.joins.review(pieces) {
-			return pieces
-		}
+// mergeAll merges the front matter, and the texts below it.
+func mergeAll(blocks [3]frontmatter.Block, t texts, at run) []piece {
+	pieces := mergeProperties(blocks, at.joins.agree)
+	if text, ok := at.joins.agree(t); ok {
+		return append(pieces, agreed(text))
 	}
-	return conflict(t)
+	return append(pieces, mergeParts(t, at.joins.parse, at)...)
 }
 
 // mergeParts merges texts by the nodes that parse finds.
@@ -115,7 +114,7 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 	}
 	for _, n := range roots[base].all() {
 		if n.kind == kindTable && n.unit.isInAll() {
-			alignColumns(n.unit)
+			alignColumns(n.unit, at.joins)
 		}
 	}
 	addUnits(root)
@@ -127,14 +126,15 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		if at.stopped() {
 			return nil
 		}
-		at.joins.markStranded(root)
+		at.joins.markStranded(root, t)
+		separateJoinedItems(root)
 		arrange(root)
 		w := write(root, at)
 		misplaced := w.misplaced(parse)
 		if len(misplaced) == 0 {
 			return w.pieces
 		}
-		at.joins.learn(w.pieces) // a stranded unit may be what is missing
+		at.joins.suggested.add(w.pieces) // a stranded unit may be what is missing
 		if !suggestAdditions(misplaced) && !collapseOwners(misplaced) {
 			break
 		}
@@ -206,22 +206,22 @@ func mergeUnit(u *unit, at run) []piece {
 	if ok && !u.in[late].unfit {
 		return []piece{agreed(text)}
 	}
-	strands := !ok && !u.isWrittenBy(saved)
+	isRefused := !ok && !u.isWrittenBy(saved)
 	switch u.shape().kind {
 	case kindItem:
 		if pieces, ok := mergeTask(t); ok {
 			return pieces
 		}
-		return mergeParts(t, sentenceParser(t), at)
+		return mergeItem(t, at)
 	case kindParagraph:
 		return mergeParts(t, sentenceParser(t), at)
 	case kindCode:
 		return mergeParts(t, parseLines, at)
 	case kindTable, kindRow:
-		if strands || isAnotherRow(u, late) || isAnotherRow(u, saved) {
+		if isRefused || isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
-		return mergeCells(t)
+		return mergeCells(t, at.joins.agree)
 	case kindQuote:
 		return mergeQuote(t, at)
 	case kindOpaque:
@@ -231,12 +231,27 @@ func mergeUnit(u *unit, at run) []piece {
 	}
 }
 
+// mergeItem merges the sentences of an item. A task's box is in none of them, so that it is never doubled.
+func mergeItem(t texts, at run) []piece {
+	box := leadingBox.FindString(t[saved])
+	if box == "" || !strings.HasPrefix(t[base], box) || !strings.HasPrefix(t[late], box) {
+		if box != "" && t[saved] == t[base] {
+			return conflict(t)
+		}
+		return mergeParts(t, sentenceParser(t), at)
+	}
+	for s := range t {
+		t[s] = t[s][len(box):]
+	}
+	return append([]piece{agreed(box)}, mergeParts(t, sentenceParser(t), at)...)
+}
+
 // mergeWhole merges a sentence, heading, cell or line of code.
 func mergeWhole(t texts, agree agreement) []piece {
 	if text, ok := agree(t); ok {
 		return []piece{agreed(text)}
 	}
-	if utf8.RuneCountInString(t[base]) > maxUnit && t[saved] != t[base] {
+	if isRefused := t[saved] == t[base]; !isRefused && utf8.RuneCountInString(t[base]) > maxUnit {
 		return mergeTokens(t, spacedWords, texts.agree)
 	}
 	return conflict(t)

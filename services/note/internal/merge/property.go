@@ -19,8 +19,8 @@ type keyID struct {
 type keyed struct{ above, lines texts }
 
 // mergeProperties merges front matter by its keys. Saved keys keep their order, and new late ones follow.
-func mergeProperties(blocks [3]frontmatter.Block) []piece {
-	if block, ok := (texts{blocks[base].Text, blocks[late].Text, blocks[saved].Text}).agree(); ok {
+func mergeProperties(blocks [3]frontmatter.Block, agree agreement) []piece {
+	if block, ok := agree(texts{blocks[base].Text, blocks[late].Text, blocks[saved].Text}); ok {
 		if block != "" {
 			block = strings.TrimSuffix(block, "\n") + "\n" // the other side may have added text
 		}
@@ -30,8 +30,8 @@ func mergeProperties(blocks [3]frontmatter.Block) []piece {
 	all := []piece{agreed(fenceLine)}
 	var kept, wanted strings.Builder // the keys of the result, and those after all suggestions
 	for _, id := range order {
-		all = append(all, mergeLines(keys[id].above)...)
-		for _, p := range mergeLines(keys[id].lines) {
+		all = append(all, mergeLines(keys[id].above, texts.agree)...)
+		for _, p := range mergeLines(keys[id].lines, agree) {
 			all = append(all, p)
 			kept.WriteString(p.text)
 			wanted.WriteString(p.late)
@@ -70,12 +70,15 @@ func keysOf(blocks [3]frontmatter.Block) (order []keyID, keys map[keyID]*keyed) 
 }
 
 // mergeLines merges whole lines as one unit. Their last line break keeps two conflicts apart.
-func mergeLines(t texts) []piece {
-	if text, ok := t.agree(); ok {
+func mergeLines(t texts, agree agreement) []piece {
+	if text, ok := agree(t); ok {
 		return []piece{agreed(text)}
 	}
 	if slices.Contains(t[late:], "") {
 		return conflict(t)
 	}
-	return []piece{{text: strings.TrimSuffix(t[saved], "\n"), late: strings.TrimSuffix(t[late], "\n")}, agreed("\n")}
+	for s := range t {
+		t[s] = strings.TrimSuffix(t[s], "\n")
+	}
+	return append(conflict(t), agreed("\n"))
 }

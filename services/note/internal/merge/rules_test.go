@@ -1,6 +1,7 @@
 package merge_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -478,6 +479,42 @@ func TestWhatIsMovedIntoAConflictFromElsewhereStaysInTheText(t *testing.T) {
 			town + "{ Buy apples→\n\nBuy apples. Sell the ripe pears now}.",
 		},
 		{
+			"from a task",
+			"- [ ] Buy apples. Call Ann.\n- [ ] " + pears, "- [ ] Buy apples. Call Ann.\n- [ ] " + figs,
+			"- [ ] Call Ann.\n- [ ] " + joined, "- [ ] {Buy apples. →}Call Ann.\n- [ ] " + conflict,
+		},
+		{
+			"without its long word",
+			"Ask Ann for confirmation.\n\n" + pears, "Ask Ann for confirmation.\n\n" + figs, "Ask Ann for it: " + pears,
+			"Ask Ann for {confirmation.\n\nSell the ripe figs→it: Sell the ripe pears} now.",
+		},
+		{
+			"from a cell",
+			rows + "| Buy apples | " + pears + " |", rows + "| Buy apples | " + figs + " |",
+			rows + "| | " + joined + " |", rows + "| {Buy apples →}| " + conflict + " |",
+		},
+		{
+			"from a column",
+			rows + "| Ann | Lee |", rows + "| Anne | Lee |", "| a |\n| - |\n| Ann Lee |",
+			"| a |{ b |\n| - | - |\n| Anne |→\n| - |\n| Ann} Lee |",
+		},
+		{
+			"into a property",
+			"---\nstatus: draft\n---\nBuy apples.\n\nStay.", "---\nstatus: final\n---\nBuy apples.\n\nStay.",
+			"---\nstatus: Buy apples\n---\nStay.", "---\nstatus: {final→Buy apples}\n---\n{Buy apples.\n\n→}Stay.",
+		},
+		{
+			"from a property",
+			"---\na: 1\nbuy: apples\n---\n" + pears, "---\na: 1\nbuy: apples\n---\n" + figs,
+			"---\na: 1\n---\n" + joined, "---\na: 1\n{buy: apples\n→}---\n" + conflict,
+		},
+		{
+			"a heading that is repeated",
+			"## Todo\n\nIt is 100.\n\n## Done\n\nAlpha.\n\n## Todo\n\nBeta.", "## Todo\n\nIt is 120.\n\n## Done\n\nAlpha.",
+			"Todo: It is 100.\n\n## Done\n\nAlpha.\n\n## Todo\n\nBeta.\n\nCall Ben.",
+			"{## Todo\n\nIt is 120→Todo: It is 100}.\n\n## Done\n\nAlpha.{→\n\n## Todo\n\nCall Ben.}",
+		},
+		{
 			"that the saved side has moved, too",
 			"- Buy red apples. Call Ann.", "Call Ann.", "- Buy red apples, call Ann.",
 			"Call Ann.{→\n\n- Buy red apples, call Ann.}",
@@ -515,6 +552,28 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 			"Stay.\n\nIt is the 150.", "Stay.\n\nIt is {120→the 150}.",
 		},
 	})
+}
+
+func TestValuesThatAreShiftedBesideAConflictAreSaved(t *testing.T) {
+	t.Parallel()
+	const rota = "- Mo: %s\n- Tu: %s\n- We: %s\n- Th: %s\n- Fr: %s"
+	requireMerges(t, []example{{
+		"a rota",
+		fmt.Sprintf(rota, "Anna", "Bert", "Carl", "Dora", "Emil"),
+		fmt.Sprintf(rota, "Zoey", "Bert", "Carl", "Dora", "Emil"),
+		fmt.Sprintf(rota, "Bert", "Carl", "Dora", "Emil", "Finn"),
+		fmt.Sprintf(rota, "{Zoey→Bert}", "Carl", "Dora", "Emil", "Finn"),
+	}})
+}
+
+func TestASectionThatBecomesOneConflictIsNotDoubled(t *testing.T) {
+	t.Parallel()
+	const section = "\n\nStay here.\n\nPay now."
+	lateText := "Stay here.\n\nPay now the budget for May."
+	got := mustMerge("# Budget for May"+section, lateText, "# Budget for June"+section)
+	if got.Text != "# Budget for June"+section || accepted(t, got) != lateText {
+		t.Errorf("got %q", shown(t, got))
+	}
 }
 
 func TestAChangeOfABlockThatLeavesACollapsedSectionIsNotDoubled(t *testing.T) {

@@ -43,7 +43,7 @@ func isAnotherRow(u *unit, s side) bool {
 }
 
 // mergeCells merges a row cell by cell, if it has the same shape in all texts.
-func mergeCells(rows texts) (all []piece) {
+func mergeCells(rows texts, agree agreement) (all []piece) {
 	old, ours, theirs := fieldsOf(rows[base]), fieldsOf(rows[late]), fieldsOf(rows[saved])
 	if len(ours) != len(old) || len(theirs) != len(old) {
 		return conflict(rows)
@@ -58,7 +58,12 @@ func mergeCells(rows texts) (all []piece) {
 				cell[saved] = cell[late]
 			}
 		}
-		all = append(append(all, agreed("|")), mergeWhole(cell, texts.agree)...)
+		all = append(all, agreed("|"))
+		if isBlank(cell[late]) { // another value is no move
+			all = append(all, mergeWhole(cell, agree)...)
+		} else {
+			all = append(all, mergeWhole(cell, texts.agree)...)
+		}
 	}
 	return all[1:]
 }
@@ -93,8 +98,12 @@ type table struct {
 const maxCells = 200_000
 
 // alignColumns gives a table the same columns in all texts, so that its rows can be merged cell by cell.
-func alignColumns(u *unit) {
+func alignColumns(u *unit, j *joins) {
 	whole := u.each((*node).wholeText)
+	if strandsColumn(u, j) {
+		u.collapse(whole)
+		return
+	}
 	if _, ok := whole.agree(); ok {
 		return
 	}
@@ -124,6 +133,16 @@ func alignColumns(u *unit) {
 			row.unfit = true
 		}
 	}
+}
+
+// strandsColumn reports whether the late side has deleted a column, and has a value of the table in a suggestion.
+func strandsColumn(u *unit, j *joins) bool {
+	if len(columnsOf(u.in[late]).children) >= len(columnsOf(u.in[base]).children) {
+		return false
+	}
+	return slices.ContainsFunc(u.in[base].children, func(row *node) bool {
+		return slices.ContainsFunc(cellsOf(row.text), func(cell string) bool { return !j.request(removal{text: cell}) })
+	})
 }
 
 func isDisputed(u *unit) bool { return u.presence != present }

@@ -14,6 +14,8 @@ const (
 	maxTask = 4000
 )
 
+var leadingBox = regexp.MustCompile(`^\[[ xX/-]\] `)
+
 // link matches an inline link. Its group is the address.
 var link = regexp.MustCompile(`\[[^\[\]]*\]\(([^()\s]+)\)`)
 

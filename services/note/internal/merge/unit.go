@@ -109,8 +109,12 @@ func (u *unit) hasSavedBelow() bool {
 // collapse makes one opaque unit of u and all below it, with these texts.
 func (u *unit) collapse(whole texts) {
 	u.merged = nil
+	_, agrees := whole.agree()
 	for s, n := range u.in {
 		for _, below := range n.all() {
+			if side(s) == saved && !agrees && below.unit != nil && below.unit.in[late] != nil {
+				below.unit.in[late].unfit = true // it is elsewhere in the late side, and would be doubled
+			}
 			below.leave(side(s))
 		}
 		n.text = n.marker + whole[s]

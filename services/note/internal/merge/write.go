@@ -125,6 +125,12 @@ func (w *writer) misplaced(parse parser) (all []*unit) {
 	for _, p := range w.pieces {
 		text.WriteString(p.text)
 	}
+	sectionless := w.run.joins.sectionlessIn(text.String())
+	for _, p := range w.placed {
+		if n := p.unit.shape(); n.kind == kindHeading && n.level == 0 {
+			sectionless[p.start] = true
+		}
+	}
 	owners := make(map[int]int, len(w.placed))
 	for _, n := range parse(text.String()).all() {
 		owners[n.start] = n.owner().start
