@@ -72,7 +72,7 @@ func arrange(root *unit) {
 	}
 	for _, n := range root.in[late].all() {
 		u, parent := n.unit, n.parent.unit
-		if u.hasNewParentIn(late) && !u.hasNewParentIn(saved) && !parent.isBelow(u) && !parent.isGoneInSaved() {
+		if u.hasNewParentIn(late) && !u.hasNewParentIn(saved) && !parent.isBelow(u) && !n.parent.isGoneInSaved() {
 			u.parent = parent
 		}
 	}
@@ -86,12 +86,12 @@ func arrange(root *unit) {
 	root.decide()
 }
 
-// isGoneInSaved reports whether the saved side has deleted a unit, or the one to which it is added.
-func (u *unit) isGoneInSaved() bool {
-	for u.in[saved] == nil && (u.in[base] == nil || u.in[base].kind == kindList) {
-		u = u.parent
+// isGoneInSaved reports whether the saved side has deleted a late node, or the one to which it is added.
+func (n *node) isGoneInSaved() bool {
+	for n.unit.in[saved] == nil && (n.unit.in[base] == nil || n.unit.in[base].kind == kindList) {
+		n = n.parent
 	}
-	return u.in[saved] == nil
+	return n.unit.in[saved] == nil
 }
 
 // followNewHeadings keeps a side's new blocks with the block before them, if the other side has put a

@@ -26,8 +26,8 @@ func followSentences(root *unit, s side, j *joins) {
 		match(sentences, s, parseSentences(u.in[s].text))
 		for _, sentence := range sentences.in[base].children {
 			bothMove := sentence.unit.in[s] == nil && ownPlaces[sentence.text] != nil
-			r := removal{text: sentence.text, late: sentence.unit.each(textOf)[late]}
-			if !bothMove && (s == saved || r.late == r.text || j.request(r)) {
+			c := lateChange{text: sentence.text, late: sentence.unit.each(textOf)[late]}
+			if !bothMove && (s == saved || c.late == c.text || j.request(c)) {
 				followSentence(u, s, sentence, places[sentence.text])
 			}
 		}

@@ -2,20 +2,23 @@ package merge
 
 import "slices"
 
-// joins keeps the text that the late side has moved into one of its suggestions, mostly by joining two sentences.
-// Such text is stranded: it would leave the result, although nobody has deleted it. The suggestions are known only
-// after a merge, so that notes what it removes, and is repeated if the review finds something stranded among it.
+// joins keeps the two halves of a late move together, as when sentences are joined or divided. Text that has moved
+// into a conflict is stranded: it would leave the result, although nobody has deleted it. Text that has moved out of
+// one would be doubled. The conflicts are known only after a merge, so that notes which changes it makes, and is
+// repeated if the review finds such a half among them.
 type joins struct {
-	suggested suggestedWords
-	removals  []removal
-	// keepsAll refuses every removal.
+	// gained and lost are the words that the late side has added and removed in conflicts.
+	gained, lost *movedWords
+	learned      map[piece]bool
+	changes      []lateChange
+	// keepsAll refuses every change of saved text.
 	keepsAll bool
 	// sectionless has, for each text, the offsets of the stranded headings.
 	sectionless map[string]map[int]bool
 }
 
-// removal is saved text, and what the late side has in its place.
-type removal struct {
+// lateChange is saved text, and what the late side has in its place. Either may be empty.
+type lateChange struct {
 	text, late string
 	// headings has its places, if it is a heading whose section the late side has kept.
 	headings []place
@@ -29,43 +32,62 @@ type place struct {
 
 func newJoins() *joins {
 	return &joins{
-		suggested:   suggestedWords{uses: map[string]*[maxGroups]use{}, added: map[piece]bool{}},
+		gained:      newMovedWords(0.5),
+		lost:        newMovedWords(1), // in doubt, new text is saved
+		learned:     map[piece]bool{},
 		sectionless: map[string]map[int]bool{},
 	}
 }
 
-// request reports whether a removal may be made, and then notes it for the review.
-func (j *joins) request(r removal) (granted bool) {
-	if j.keepsAll || j.suggested.haveTakenFrom(r.text, r.late) {
+// request reports whether a change may be made, and then notes it for the review.
+func (j *joins) request(c lateChange) (granted bool) {
+	if j.keepsAll && c.text != "" || j.isHalf(c) {
 		return false
 	}
-	j.removals = append(j.removals, r)
+	j.changes = append(j.changes, c)
 	return true
+}
+
+// isHalf reports whether a change is part of a move whose other part is in a conflict.
+func (j *joins) isHalf(c lateChange) bool {
+	return j.gained.haveTakenFrom(c.text, c.late) || j.lost.haveTakenFrom(c.late, c.text)
+}
+
+func (j *joins) learn(pieces []piece) {
+	for _, p := range pieces {
+		if p.late != p.text && !j.learned[p] {
+			j.learned[p] = true
+			j.gained.add(p.late, p.base)
+			if p.text != "" {
+				j.lost.add(p.base, p.late)
+			}
+		}
+	}
 }
 
 // agree is texts.agree, with a request for the late side's change.
 func (j *joins) agree(t texts) (_ string, ok bool) {
 	text, ok := t.agree()
-	if ok && text != t[saved] && !j.request(removal{text: t[saved], late: text}) {
+	if ok && text != t[saved] && !j.request(lateChange{text: t[saved], late: text}) {
 		return t[saved], false
 	}
 	return text, ok
 }
 
-// review learns the suggestions of a merge, and reports whether it has stranded something.
+// review learns the conflicts of a merge, and reports whether it has made half of a move.
 func (j *joins) review(pieces []piece) (found bool) {
-	removals := j.removals
-	j.removals = nil
-	if len(removals) == 0 {
+	changes := j.changes
+	j.changes = nil
+	if len(changes) == 0 {
 		return false
 	}
-	j.suggested.add(pieces)
-	for _, r := range removals {
-		if !j.suggested.haveTakenFrom(r.text, r.late) {
+	j.learn(pieces)
+	for _, c := range changes {
+		if !j.isHalf(c) {
 			continue
 		}
 		found = true
-		for _, heading := range r.headings {
+		for _, heading := range c.headings {
 			heading.sectionless[heading.start] = true
 		}
 	}
@@ -90,11 +112,20 @@ func (j *joins) markStranded(root *unit, t texts) {
 		if n == nil || old.unit.in[late] != nil {
 			continue
 		}
-		r := removal{text: n.text}
+		c := lateChange{text: n.text}
 		if n.level > 0 && slices.ContainsFunc(old.all(), func(below *node) bool { return below.unit.in[late] != nil }) {
-			r.headings = []place{{inBase, old.start}, {inSaved, n.start}}
+			c.headings = []place{{inBase, old.start}, {inSaved, n.start}}
 		}
-		old.unit.stranded = !j.request(r)
+		old.unit.stranded = !j.request(c)
+	}
+}
+
+// markDoubled requests each unit that the late side has added.
+func (j *joins) markDoubled(root *unit) {
+	for _, n := range root.in[late].all() {
+		if u := n.unit; u.in[base] == nil && u.in[saved] == nil && !n.unfit {
+			n.unfit = !j.request(lateChange{late: n.text})
+		}
 	}
 }
 

@@ -8,7 +8,7 @@
 //   - A task's box, date and assignees merge with each other, but not with a change of its words.
 //   - Changes to different units merge, and the same change on both sides counts once.
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
-//   - A unit whose words the late side has moved into a conflict stays, and its removal is a conflict, too.
+//   - If the late side has moved words into or out of a conflict, the other half of that move is a conflict, too.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
@@ -35,7 +35,7 @@ const (
 	maxUnit = 1000
 	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
-	// maxReviews limits how often a merge is repeated to keep stranded text. The last one removes nothing.
+	// maxReviews limits how often a merge is repeated to keep moves whole. The last one removes nothing.
 	maxReviews = 3
 	// maxUnits limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
 	maxUnits = 50_000
@@ -54,7 +54,7 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	}
 	at := run{ctx: ctx, joins: newJoins()}
 	pieces := mergeAll(blocks, t, at)
-	for attempt := 1; !at.stopped() && at.joins.review(pieces); attempt++ {
+	for attempt := 1; attempt <= maxReviews && !at.stopped() && at.joins.review(pieces); attempt++ {
 		at.joins.keepsAll = attempt == maxReviews
 		pieces = mergeAll(blocks, t, at)
 	}
@@ -122,11 +122,13 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		separateReplaced(root, s)
 		followSentences(root, s, at.joins)
 	}
+	separateOrphans(root)
 	for range maxAttempts {
 		if at.stopped() {
 			return nil
 		}
 		at.joins.markStranded(root, t)
+		at.joins.markDoubled(root)
 		separateJoinedItems(root)
 		arrange(root)
 		w := write(root, at)
@@ -134,7 +136,7 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		if len(misplaced) == 0 {
 			return w.pieces
 		}
-		at.joins.suggested.add(w.pieces) // a stranded unit may be what is missing
+		at.joins.learn(w.pieces) // a stranded unit may be what is missing
 		if !suggestAdditions(misplaced) && !collapseOwners(misplaced) {
 			break
 		}
@@ -153,6 +155,16 @@ func separateReplaced(root *unit, s side) {
 		losesItsText := u.isWrittenBy(saved) && u.isWrittenBelowBy(late)
 		if losesItsText || u.hasNewParentIn(s.other()) || u.isWrittenBelowBy(s.other()) {
 			separate(n, s)
+		}
+	}
+}
+
+// separateOrphans makes a deletion and an addition of a late move to a parent that the saved side has deleted.
+func separateOrphans(root *unit) {
+	for _, n := range root.in[late].all() {
+		u := n.unit
+		if u.isInAll() && u.hasNewParentIn(late) && !u.hasNewParentIn(saved) && n.parent.isGoneInSaved() {
+			n.leave(late)
 		}
 	}
 }

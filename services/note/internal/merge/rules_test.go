@@ -479,6 +479,20 @@ func TestWhatIsMovedIntoAConflictFromElsewhereStaysInTheText(t *testing.T) {
 			town + "{ Buy apples→\n\nBuy apples. Sell the ripe pears now}.",
 		},
 		{
+			"a clause",
+			"It is on Friday.\n\nAnn books the room for the whole evening, and Ben brings the drinks.",
+			"It is on Monday.\n\nAnn books the room for the whole evening, and Ben brings the drinks.",
+			"It is on Friday, and Ben brings the drinks.\n\nAnn books the room for the whole evening.",
+			"It is on {Monday→Friday, and Ben brings the drinks}.\n\n" +
+				"Ann books the room for the whole evening{, and Ben brings the drinks→}.",
+		},
+		{
+			"below a deleted heading",
+			"## Todo\n\n- hotel\n- train\n\n## Cancelled\n\n- van", "## Todo\n\n- hotel\n- train",
+			"## Todo\n\n- train\n\n## Cancelled\n\n- van\n- hotel",
+			"## Todo\n\n{- hotel\n→}- train{→\n\n## Cancelled\n\n- hotel}",
+		},
+		{
 			"from a task",
 			"- [ ] Buy apples. Call Ann.\n- [ ] " + pears, "- [ ] Buy apples. Call Ann.\n- [ ] " + figs,
 			"- [ ] Call Ann.\n- [ ] " + joined, "- [ ] {Buy apples. →}Call Ann.\n- [ ] " + conflict,
@@ -550,6 +564,24 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 			"a sentence that shares its short words",
 			"The password is hunter2.\n\nStay.\n\nIt is 100.", "The password is hunter2.\n\nStay.\n\nIt is 120.",
 			"Stay.\n\nIt is the 150.", "Stay.\n\nIt is {120→the 150}.",
+		},
+	})
+}
+
+func TestWhatIsMovedOutOfAConflictIsNotDoubled(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{
+			"behind a full stop that is no longer in doubt",
+			"It starts at 10. Coffee follows.", "It starts at 11. Coffee follows.",
+			"It starts at 10 in the library. Coffee follows.", "It starts at {11→10 in the library}. Coffee follows.",
+		},
+		{
+			"into a longer sentence",
+			"The budget is 5000 euros. Anna will ask the bank for a loan.",
+			"The budget is 6000 euros. Anna will ask the bank for a loan.",
+			"The budget is 5000 euros, and Anna will ask the bank for a loan.",
+			"The budget is {6000 euros.→5000 euros, and} Anna will ask the bank for a loan.",
 		},
 	})
 }

@@ -141,7 +141,7 @@ func strandsColumn(u *unit, j *joins) bool {
 		return false
 	}
 	return slices.ContainsFunc(u.in[base].children, func(row *node) bool {
-		return slices.ContainsFunc(cellsOf(row.text), func(cell string) bool { return !j.request(removal{text: cell}) })
+		return slices.ContainsFunc(cellsOf(row.text), func(cell string) bool { return !j.request(lateChange{text: cell}) })
 	})
 }
 

@@ -70,7 +70,7 @@ func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 	w.placed = append(w.placed, placement{u, start, as.ownerStart})
 	w.last = u
 	if as.presence == contested && u.in[late] == nil {
-		w.add(piece{text: gap + marker + u.shape().text})
+		w.add(piece{text: gap + marker + u.shape().text, base: u.each(textOf)[base]})
 		return start
 	}
 	w.add(piece{text: gap, late: w.gap(w.lastAccepted, u)}, agreed(marker))

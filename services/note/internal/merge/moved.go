@@ -1,0 +1,156 @@
+package merge
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const (
+	// maxGroups limits how many sentences are told apart. Further ones share a group, so more text is kept.
+	maxGroups = 64
+	// maxWeight is the most that a word counts. Shorter ones count by their bytes, because they meet by chance.
+	maxWeight = 5
+	// phraseWeight is that of a run of words which two sentences seldom share by chance.
+	phraseWeight = 15
+)
+
+var address = regexp.MustCompile(`\]\([^()\s]*\)`)
+
+// use says whether a sentence has a word.
+type use uint8
+
+const (
+	unused use = iota
+	used       // the other version has it, too
+	gained
+)
+
+// movedWords has the words by which some texts exceed other versions of them, to find where they have come from.
+type movedWords struct {
+	// share is how much of a sentence must be in one of their sentences.
+	share     float64
+	phrases   map[string]bool
+	uses      map[string]*[maxGroups]use
+	sentences int
+}
+
+func newMovedWords(share float64) *movedWords {
+	return &movedWords{share: share, phrases: map[string]bool{}, uses: map[string]*[maxGroups]use{}}
+}
+
+func (m *movedWords) add(text, other string) {
+	gains := surplus(text, other)
+	for _, sentence := range sentencesOf(text) {
+		m.addSentence(lowerWords(sentence), gains)
+	}
+	for _, phrase := range ownPhrases(text, other) {
+		m.phrases[phrase] = true
+	}
+}
+
+func (m *movedWords) addSentence(words []string, gains map[string]int) {
+	if !slices.ContainsFunc(words, func(word string) bool { return gains[word] > 0 }) {
+		return
+	}
+	group := m.sentences % maxGroups
+	m.sentences++
+	for _, word := range words {
+		if m.uses[word] == nil {
+			m.uses[word] = new([maxGroups]use)
+		}
+		m.uses[word][group] = max(m.uses[word][group], used)
+		if gains[word] > 0 {
+			m.uses[word][group] = gained
+		}
+	}
+}
+
+// haveTakenFrom reports whether they have a phrase or a unit of a text that its other version lacks.
+func (m *movedWords) haveTakenFrom(text, other string) bool {
+	if m.sentences == 0 {
+		return false
+	}
+	if slices.ContainsFunc(ownPhrases(text, other), func(phrase string) bool { return m.phrases[phrase] }) {
+		return true
+	}
+	parts := sentencesOf(text)
+	if strings.Contains(strings.TrimSpace(text), "\n") { // lines of code, of quotes and with a label are units, too
+		for line := range strings.Lines(text) {
+			parts = append(parts, sentencesOf(line)...)
+		}
+	}
+	if len(parts) == 1 && isRewording(text, other) {
+		return false
+	}
+	if other != "" && strings.Contains(text, "|") { // a deleted row is not kept for a value such as "done"
+		parts = append(parts, fieldsOf(text)...)
+	}
+	lost := surplus(text, other)
+	return slices.ContainsFunc(parts, func(part string) bool { return m.haveTaken(part, lost) })
+}
+
+// haveTaken reports whether enough of a sentence is lost to one of theirs, which has gained one of these words.
+// Who joins a sentence often changes some of it.
+func (m *movedWords) haveTaken(sentence string, lost map[string]int) bool {
+	var taken [maxGroups]int
+	var most [maxGroups]use
+	total := 0
+	for _, word := range lowerWords(address.ReplaceAllString(sentence, "]")) {
+		weight := weightOf(word)
+		total += weight
+		if m.uses[word] == nil || lost[word] <= 0 {
+			continue
+		}
+		for group, u := range m.uses[word] {
+			if u != unused {
+				taken[group] += weight
+				most[group] = max(most[group], u)
+			}
+		}
+	}
+	for group := range maxGroups {
+		if most[group] == gained && float64(taken[group]) >= m.share*float64(total) {
+			return true
+		}
+	}
+	return false
+}
+
+// ownPhrases returns the phrases of a text that another one lacks.
+func ownPhrases(text, other string) []string {
+	shared := countWords(phrasesOf(other))
+	return slices.DeleteFunc(phrasesOf(text), func(phrase string) bool { return shared[phrase] > 0 })
+}
+
+// phrasesOf returns the shortest run of phraseWeight that begins at each word.
+func phrasesOf(text string) (all []string) {
+	words := lowerWords(address.ReplaceAllString(text, "]"))
+	start, weight := 0, 0
+	for end, word := range words {
+		for weight += weightOf(word); weight >= phraseWeight; start++ {
+			all = append(all, strings.Join(words[start:end+1], " "))
+			weight -= weightOf(words[start])
+		}
+	}
+	return all
+}
+
+func weightOf(word string) int { return min(len(word), maxWeight) }
+
+// isRewording reports whether a sentence is still there, with other words in place of some, such as another name.
+func isRewording(before, after string) bool {
+	old, fresh := lowerWords(before), lowerWords(after)
+	return similarity(old, fresh) >= keptInPlace && commonWords(old, fresh) < len(fresh)
+}
+
+// surplus returns how much more often a text has each word than another one.
+func surplus(text, other string) map[string]int {
+	counts := countWords(lowerWords(text))
+	for _, word := range lowerWords(other) {
+		counts[word]--
+	}
+	return counts
+}
+
+func lowerWords(text string) []string { return wordsOf(strings.ToLower(text)) }
