@@ -524,7 +524,8 @@ func TestWhatIsMovedIntoAConflictFromElsewhereStaysInTheText(t *testing.T) {
 		},
 		{
 			"a heading that is repeated",
-			"## Todo\n\nIt is 100.\n\n## Done\n\nAlpha.\n\n## Todo\n\nBeta.", "## Todo\n\nIt is 120.\n\n## Done\n\nAlpha.",
+			"## Todo\n\nIt is 100.\n\n## Done\n\nAlpha.\n\n## Todo\n\nBeta.",
+			"## Todo\n\nIt is 120.\n\n## Done\n\nAlpha.",
 			"Todo: It is 100.\n\n## Done\n\nAlpha.\n\n## Todo\n\nBeta.\n\nCall Ben.",
 			"{## Todo\n\nIt is 120→Todo: It is 100}.\n\n## Done\n\nAlpha.{→\n\n## Todo\n\nCall Ben.}",
 		},

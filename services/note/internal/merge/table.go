@@ -140,8 +140,9 @@ func strandsColumn(u *unit, j *joins) bool {
 	if len(columnsOf(u.in[late]).children) >= len(columnsOf(u.in[base]).children) {
 		return false
 	}
+	isStranded := func(cell string) bool { return !j.request(lateChange{text: cell}) }
 	return slices.ContainsFunc(u.in[base].children, func(row *node) bool {
-		return slices.ContainsFunc(cellsOf(row.text), func(cell string) bool { return !j.request(lateChange{text: cell}) })
+		return slices.ContainsFunc(cellsOf(row.text), isStranded)
 	})
 }
 
