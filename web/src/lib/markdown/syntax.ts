@@ -46,10 +46,11 @@ function viewOf(cx: InlineContext): View {
   return view
 }
 
-function isBeyondLimit(cx: InlineContext): boolean {
+/** Counts one more, and tells whether it is within the limit. */
+function admit(cx: InlineContext): boolean {
   const view = viewOf(cx)
   view.count++
-  return view.count > maxCount
+  return view.count <= maxCount
 }
 
 /** The end of what the reader takes for one piece at this place. */
@@ -62,7 +63,7 @@ function endOf(cx: InlineContext, pos: number): number {
 
 /** Adds a run of marks. The reader decides whether it can open and close. */
 function addMarks(cx: InlineContext, from: number, format: Format, canSplitWord: boolean): number {
-  if (isBeyondLimit(cx)) return cx.end
+  if (!admit(cx)) return cx.end
   const { state, textEnd, pairing } = viewOf(cx)
   // An end before the marks would make a run of length 0, and the parser would never go on.
   state.posMax = (textEnd > from ? textEnd : cx.end) - cx.offset
@@ -146,10 +147,11 @@ let linkDepth = 0
 
 /** Each link is parsed as a text of its own, because at its end the parser looks at all that is before it. */
 function addLink(cx: InlineContext, pos: number, mark: string, type: DelimiterType): number {
-  if (isBeyondLimit(cx)) return cx.end
+  if (!admit(cx)) return cx.end
   const found = linkAt(cx, pos, mark)
   if (!found) return -1
-  if (pos === cx.offset && found.end === cx.end) {
+  const isWholeText = pos === cx.offset && found.end === cx.end
+  if (isWholeText) {
     viewOf(cx).textEnd = found.textEnd
     return cx.addDelimiter(type, pos, pos + mark.length, true, false)
   }
@@ -185,7 +187,7 @@ const bracket: InlineParser = {
     if (next !== code(']')) return -1
     const view = viewOf(cx)
     if (view.textEnd !== pos) return pos + 1
-    view.pairing = new Pairing(cx)
+    view.pairing = new Pairing(cx) // the link takes its open marks with it
     return -1
   },
 }

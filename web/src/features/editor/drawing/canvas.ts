@@ -105,9 +105,15 @@ export class Canvas {
     this.drawn.push(Decoration.line({ class: name, attributes: role ? { role } : undefined }).range(from))
   }
 
+  /** If we hid the start of a distant part, it would lose its height, and CodeMirror would draw all of it. */
+  private isNear(range: Range<Decoration>): boolean {
+    const { from, to, value } = range
+    if (from === to) return true
+    return value.point ? this.visible.some((part) => part.from <= from && to <= part.to) : this.shows(range)
+  }
+
   finish(): Drawing {
-    // If we hid the first character of a distant part, CodeMirror would draw all of it.
-    const near = this.drawn.filter((range) => range.from === range.to || this.shows(range))
+    const near = this.drawn.filter((range) => this.isNear(range))
     return {
       inner: Decoration.set(near, true),
       outer: Decoration.set(this.outer, true),

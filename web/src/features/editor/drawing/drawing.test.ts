@@ -79,6 +79,12 @@ it('draws only the near part of a very long line that begins with a mark', () =>
   expect(seen(view).length).toBeLessThan(50_000)
 })
 
+it('gives the distant part of a very long line its height, also if it begins in a hidden address', () => {
+  const view = editor(`[a](/${'b'.repeat(300)}) `.repeat(300))
+  const gap = view.dom.querySelector<HTMLElement>('.cm-line div[style]')
+  expect(parseFloat(gap?.style.height ?? '')).toBeGreaterThan(1000)
+})
+
 it('gives a long line its direction, so that the browser does not search for it', () => {
   const directionOf = (text: string) => editor(text).dom.querySelector<HTMLElement>('.cm-line')!.dir
   expect(['1 שם', '1 שם '.repeat(400), '1 '.repeat(600)].map(directionOf)).toEqual(['auto', 'rtl', 'ltr'])
