@@ -46,10 +46,15 @@ const highlight = HighlightStyle.define([
   { tag: [t.heading3, t.heading4, t.heading5, t.heading6], fontWeight: '600' },
   { tag: t.strong, fontWeight: '600' },
   { tag: t.emphasis, fontStyle: 'italic' },
-  { tag: t.strikethrough, textDecoration: 'line-through' },
+  { tag: t.strikethrough, textDecoration: 'line-through', '--nw-struck': 'line-through' },
   { tag: t.monospace, fontFamily: 'var(--font-mono)', fontSize: '0.875em' },
-  { tag: [t.link, t.url], color: 'var(--accent)', textDecoration: 'underline', textUnderlineOffset: '2px' },
-    { tag: [t.processingInstruction, t.contentSeparator, t.labelName], color: 'var(--text-muted)', fontWeight: '400' },
+  {
+    tag: [t.link, t.url],
+    color: 'var(--accent)',
+    textDecoration: 'underline var(--nw-struck,)',
+    textUnderlineOffset: '2px',
+  },
+  { tag: [t.processingInstruction, t.contentSeparator, t.labelName], color: 'var(--text-muted)', fontWeight: '400' },
   { tag: t.atom, color: 'var(--accent)', fontFamily: 'var(--font-mono)', fontSize: '0.9em' },
 ])
 
