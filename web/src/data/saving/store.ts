@@ -29,6 +29,10 @@ export const loadSession = loadOnce(() => import('./session'))
 /** Notes open without their drafts if the device's storage takes more milliseconds. */
 const storageTimeout = 2_000
 
+/** Says how many late changes conflict, and with whose, if they are one person's. */
+export const conflictText = (count: number, name?: string): string =>
+  t(name ? 'conflict.met' : 'conflict.metOthers', { count, name })
+
 /** The notes that are open in this tab, and the drafts that wait to be sent. */
 export const useEditing = defineStore('editing', () => {
   const { notes, drafts, tab } = useRuntime()
@@ -52,7 +56,7 @@ export const useEditing = defineStore('editing', () => {
   /** The code for editing notes could not be loaded; `open` tries again. */
   const missing = ref(false)
   /** By the ids of notes: the person's late changes that have become suggestions, until they have dealt with them. */
-  const conflicts = shallowReactive(new Map<string, { threads: string[]; text: string }>())
+  const conflicts = shallowReactive(new Map<string, { threads: string[]; name?: string }>())
 
   const tabs = new Tabs(tab, navigator.locks, new BroadcastChannel(ours('nw-drafts')))
   const ownership = new DraftOwnership(tabs, drafts, { loadAdopter, changed: () => triggerRef(pulse) })
@@ -98,10 +102,10 @@ export const useEditing = defineStore('editing', () => {
   /** The note's page shows the conflicts. If it is not open, a message leads there. */
   function conflicted({ note: { id, title }, conflicts: all, other }: MergedNote): void {
     const threads = [...new Set([...(conflicts.get(id)?.threads ?? []), ...all.map(({ threadId }) => threadId)])]
-    const text = t(other?.name ? 'conflict.met' : 'conflict.metOthers', { count: threads.length, name: other?.name })
-    conflicts.set(id, { threads, text })
+    conflicts.set(id, { threads, name: other?.name })
     refresh.stale(keys.threads(id))
     if (findAll(id).some(({ key }) => watched.get(key))) return
+    const text = conflictText(threads.length, other?.name)
     notices.show(`${title || t('common.untitled')}: ${text}`, { label: t('conflict.show'), run: () => router.push({ name: 'note', params: { id } }) })
   }
 

@@ -10,16 +10,18 @@ import { useComments } from '@/features/comments/store'
 import SuggestedWords from '@/features/comments/SuggestedWords.vue'
 import { isPending } from '@/features/comments/suggestions'
 import type { EditSession } from '@/data/saving/session'
-import { useEditing } from '@/data/saving/store'
+import { conflictText, useEditing } from '@/data/saving/store'
 
 /** Late changes of the person that have become suggestions. It stays until they are accepted or rejected. */
-const props = defineProps<{ noteId: string; session: EditSession; threads: string[]; text: string }>()
+const props = defineProps<{ noteId: string; session: EditSession; threads: string[]; name?: string }>()
 const editing = useEditing()
 const comments = useComments()
 const actions = useThreadActions(() => props.noteId)
 const { data } = useThreads(() => props.noteId)
 const own = computed(() => data.value?.filter(({ id }) => props.threads.includes(id)) ?? [])
 const open = computed(() => own.value.filter(isPending))
+// Those that have not been loaded yet count, too.
+const count = computed(() => props.threads.length - own.value.length + open.value.length)
 
 const close = () => editing.conflicts.delete(props.noteId)
 watch(open, ({ length }) => !length && own.value.length === props.threads.length && close())
@@ -39,7 +41,7 @@ async function accept(thread: string) {
   <div class="rounded-lg bg-warn-soft px-3 py-2.5" data-test="conflict">
     <div class="flex items-center gap-3">
       <GitMerge class="size-5 shrink-0 text-warn" aria-hidden="true" />
-      <p role="alert" class="flex-1">{{ text }}</p>
+      <p role="alert" class="flex-1">{{ conflictText(count, name) }}</p>
       <IconButton :label="$t('common.close')" @click="close"><X class="size-4" aria-hidden="true" /></IconButton>
     </div>
     <ul class="scroll max-h-[40vh]">
