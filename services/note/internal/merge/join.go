@@ -4,15 +4,15 @@ import "slices"
 
 // joins keeps the two halves of a late move together, as when sentences are joined or divided. Text that has moved
 // into a conflict is stranded: it would leave the result, although nobody has deleted it. Text that has moved out of
-// one would be doubled. The conflicts are known only after a merge, so that notes which changes it makes, and is
-// repeated if the review finds such a half among them.
+// one would be doubled. The conflicts are known only after a merge. It therefore notes the changes that it makes, and
+// is repeated if the review finds such a half among them.
 type joins struct {
 	// gained and lost are the words that the late side has added and removed in conflicts.
 	gained, lost *movedWords
 	learned      map[piece]bool
 	changes      []lateChange
-	// keepsAll refuses every change of saved text.
-	keepsAll bool
+	// refusesAll refuses every change.
+	refusesAll bool
 	// sectionless has, for each text, the offsets of the stranded headings.
 	sectionless map[string]map[int]bool
 }
@@ -32,8 +32,8 @@ type place struct {
 
 func newJoins() *joins {
 	return &joins{
-		gained:      newMovedWords(0.5),
-		lost:        newMovedWords(1), // in doubt, new text is saved
+		gained:      newMovedWords(0.5, 1),
+		lost:        newMovedWords(1, 2), // in doubt, new text is saved
 		learned:     map[piece]bool{},
 		sectionless: map[string]map[int]bool{},
 	}
@@ -41,7 +41,7 @@ func newJoins() *joins {
 
 // request reports whether a change may be made, and then notes it for the review.
 func (j *joins) request(c lateChange) (granted bool) {
-	if j.keepsAll && c.text != "" || j.isHalf(c) {
+	if j.refusesAll || j.isHalf(c) {
 		return false
 	}
 	j.changes = append(j.changes, c)
@@ -109,7 +109,7 @@ func (j *joins) markStranded(root *unit, t texts) {
 	inBase, inSaved := j.sectionlessIn(t[base]), j.sectionlessIn(t[saved])
 	for _, old := range root.in[base].all() {
 		n := old.unit.in[saved]
-		if n == nil || old.unit.in[late] != nil {
+		if n == nil || old.unit.in[late] != nil || old.unit.stranded {
 			continue
 		}
 		c := lateChange{text: n.text}
@@ -123,7 +123,7 @@ func (j *joins) markStranded(root *unit, t texts) {
 // markDoubled requests each unit that the late side has added.
 func (j *joins) markDoubled(root *unit) {
 	for _, n := range root.in[late].all() {
-		if u := n.unit; u.in[base] == nil && u.in[saved] == nil && !n.unfit {
+		if u := n.unit; u.in[base] == nil && u.in[saved] == nil && n.kind.hasText() && !n.unfit {
 			n.unfit = !j.request(lateChange{late: n.text})
 		}
 	}
@@ -141,5 +141,28 @@ func separateJoinedItems(root *unit) {
 			n.unfit = true
 			n.leave(late)
 		}
+	}
+}
+
+// separateOrphans makes a deletion and an addition of a late move to a parent that the saved side has deleted. It
+// leaves what that side has written in its place, because accepting the move would undo that.
+func separateOrphans(root *unit) {
+	var orphans []*node
+	isOrphan := map[*node]bool{}
+	for _, n := range root.in[late].all() {
+		u := n.unit
+		if !u.isInAll() || u.hasNewParentIn(saved) {
+			continue
+		}
+		isMoved := u.hasNewParentIn(late) && u.in[base].owner().unit.in[late] != nil
+		hasNoParent := isOrphan[n.parent] || isMoved && n.parent.isGoneInSaved()
+		if hasNoParent && !u.isWrittenBy(saved) && !u.isWrittenBelowBy(saved) {
+			isOrphan[n] = true
+			orphans = append(orphans, n)
+		}
+	}
+	for _, n := range orphans {
+		n.unit.stranded = true
+		n.leave(late)
 	}
 }

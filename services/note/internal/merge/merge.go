@@ -35,8 +35,8 @@ const (
 	maxUnit = 1000
 	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
-	// maxReviews limits how often a merge is repeated to keep moves whole. The last one removes nothing.
-	maxReviews = 3
+	// maxReviews limits how often a merge is repeated to keep moves whole. The last one only suggests.
+	maxReviews = 6
 	// maxUnits limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
 	maxUnits = 50_000
 )
@@ -55,7 +55,7 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	at := run{ctx: ctx, joins: newJoins()}
 	pieces := mergeAll(blocks, t, at)
 	for attempt := 1; attempt <= maxReviews && !at.stopped() && at.joins.review(pieces); attempt++ {
-		at.joins.keepsAll = attempt == maxReviews
+		at.joins.refusesAll = attempt == maxReviews
 		pieces = mergeAll(blocks, t, at)
 	}
 	if err := ctx.Err(); err != nil {
@@ -159,16 +159,6 @@ func separateReplaced(root *unit, s side) {
 	}
 }
 
-// separateOrphans makes a deletion and an addition of a late move to a parent that the saved side has deleted.
-func separateOrphans(root *unit) {
-	for _, n := range root.in[late].all() {
-		u := n.unit
-		if u.isInAll() && u.hasNewParentIn(late) && !u.hasNewParentIn(saved) && n.parent.isGoneInSaved() {
-			n.leave(late)
-		}
-	}
-}
-
 // separate also takes the lists and the replaced nodes below n out of their units.
 func separate(n *node, s side) {
 	n.leave(s)
@@ -247,7 +237,7 @@ func mergeUnit(u *unit, at run) []piece {
 func mergeItem(t texts, at run) []piece {
 	box := leadingBox.FindString(t[saved])
 	if box == "" || !strings.HasPrefix(t[base], box) || !strings.HasPrefix(t[late], box) {
-		if box != "" && t[saved] == t[base] {
+		if isRefused := t[saved] == t[base]; isRefused && (box != "" || leadingBox.MatchString(t[late])) {
 			return conflict(t)
 		}
 		return mergeParts(t, sentenceParser(t), at)

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 const (
@@ -15,7 +17,8 @@ const (
 	phraseWeight = 15
 )
 
-var address = regexp.MustCompile(`\]\([^()\s]*\)`)
+// address matches that of a link or a picture, or a bare one.
+var address = regexp.MustCompile(`\]\([^()\s]+\)|https?://[^\s()<>\]]*[\w/]`)
 
 // use says whether a sentence has a word.
 type use uint8
@@ -28,15 +31,19 @@ const (
 
 // movedWords has the words by which some texts exceed other versions of them, to find where they have come from.
 type movedWords struct {
-	// share is how much of a sentence must be in one of their sentences.
+	// share is how much of a sentence must be in one of their sentences, and minWords how many words it must have.
 	share     float64
+	minWords  int
 	phrases   map[string]bool
 	uses      map[string]*[maxGroups]use
 	sentences int
 }
 
-func newMovedWords(share float64) *movedWords {
-	return &movedWords{share: share, phrases: map[string]bool{}, uses: map[string]*[maxGroups]use{}}
+func newMovedWords(share float64, minWords int) *movedWords {
+	return &movedWords{
+		share: share, minWords: minWords,
+		phrases: map[string]bool{}, uses: map[string]*[maxGroups]use{},
+	}
 }
 
 func (m *movedWords) add(text, other string) {
@@ -74,12 +81,7 @@ func (m *movedWords) haveTakenFrom(text, other string) bool {
 	if slices.ContainsFunc(ownPhrases(text, other), func(phrase string) bool { return m.phrases[phrase] }) {
 		return true
 	}
-	parts := sentencesOf(text)
-	if strings.Contains(strings.TrimSpace(text), "\n") { // lines of code, of quotes and with a label are units, too
-		for line := range strings.Lines(text) {
-			parts = append(parts, sentencesOf(line)...)
-		}
-	}
+	parts := possibleUnits(text)
 	if len(parts) == 1 && isRewording(text, other) {
 		return false
 	}
@@ -90,13 +92,32 @@ func (m *movedWords) haveTakenFrom(text, other string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return m.haveTaken(part, lost) })
 }
 
+// possibleUnits returns the sentences of a paragraph. Of code, a quote or several blocks, it adds those of each line.
+func possibleUnits(text string) []string {
+	if !strings.Contains(strings.TrimSpace(text), "\n") {
+		return sentencesOf(text)
+	}
+	all := mapNodes(parseLabelled(text, labelsIn(text), nil).children, textOf)
+	if blocks := parseBlocks(text, nil).children; len(blocks) == 1 && blocks[0].kind == kindParagraph {
+		return all
+	}
+	for line := range strings.Lines(text) {
+		all = append(all, sentencesOf(line)...)
+	}
+	return all
+}
+
 // haveTaken reports whether enough of a sentence is lost to one of theirs, which has gained one of these words.
 // Who joins a sentence often changes some of it.
 func (m *movedWords) haveTaken(sentence string, lost map[string]int) bool {
+	words := lowerWords(sentence)
+	if len(words) < m.minWords {
+		return false
+	}
 	var taken [maxGroups]int
 	var most [maxGroups]use
 	total := 0
-	for _, word := range lowerWords(address.ReplaceAllString(sentence, "]")) {
+	for _, word := range words {
 		weight := weightOf(word)
 		total += weight
 		if m.uses[word] == nil || lost[word] <= 0 {
@@ -125,7 +146,7 @@ func ownPhrases(text, other string) []string {
 
 // phrasesOf returns the shortest run of phraseWeight that begins at each word.
 func phrasesOf(text string) (all []string) {
-	words := lowerWords(address.ReplaceAllString(text, "]"))
+	words := lowerWords(text)
 	start, weight := 0, 0
 	for end, word := range words {
 		for weight += weightOf(word); weight >= phraseWeight; start++ {
@@ -136,7 +157,12 @@ func phrasesOf(text string) (all []string) {
 	return all
 }
 
-func weightOf(word string) int { return min(len(word), maxWeight) }
+func weightOf(word string) int {
+	if first, _ := utf8.DecodeRuneInString(word); unicode.Is(unicode.Hiragana, first) { // most are endings
+		return 1
+	}
+	return min(len(word), maxWeight)
+}
 
 // isRewording reports whether a sentence is still there, with other words in place of some, such as another name.
 func isRewording(before, after string) bool {
@@ -153,4 +179,13 @@ func surplus(text, other string) map[string]int {
 	return counts
 }
 
-func lowerWords(text string) []string { return wordsOf(strings.ToLower(text)) }
+// lowerWords takes an address for one word.
+func lowerWords(text string) (all []string) {
+	text, from := strings.ToLower(text), 0
+	for _, at := range address.FindAllStringIndex(text, -1) {
+		all = append(all, wordsOf(text[from:at[0]])...)
+		all = append(all, strings.Trim(text[at[0]:at[1]], "]()"))
+		from = at[1]
+	}
+	return append(all, wordsOf(text[from:])...)
+}

@@ -493,6 +493,10 @@ func TestWhatIsMovedIntoAConflictFromElsewhereStaysInTheText(t *testing.T) {
 			"## Todo\n\n{- hotel\n→}- train{→\n\n## Cancelled\n\n- hotel}",
 		},
 		{
+			"a picture, below a deleted heading",
+			"![](a.png)\n\n# B", "![](a.png)", "# B\n\n![](a.png)", "{→# B\n\n}![](a.png)",
+		},
+		{
 			"from a task",
 			"- [ ] Buy apples. Call Ann.\n- [ ] " + pears, "- [ ] Buy apples. Call Ann.\n- [ ] " + figs,
 			"- [ ] Call Ann.\n- [ ] " + joined, "- [ ] {Buy apples. →}Call Ann.\n- [ ] " + conflict,
@@ -578,11 +582,51 @@ func TestWhatIsMovedOutOfAConflictIsNotDoubled(t *testing.T) {
 			"It starts at 10 in the library. Coffee follows.", "It starts at {11→10 in the library}. Coffee follows.",
 		},
 		{
+			"into an empty cell",
+			"| a | b |\n| - | - |\n| Buy apples | |", "| a | b |\n| - | - |\n| Buy figs | |",
+			"| a | b |\n| - | - |\n| | Buy apples |", "| a | b |\n| - | - |\n| {Buy figs →}| {→Buy apples }|",
+		},
+		{
 			"into a longer sentence",
 			"The budget is 5000 euros. Anna will ask the bank for a loan.",
 			"The budget is 6000 euros. Anna will ask the bank for a loan.",
 			"The budget is 5000 euros, and Anna will ask the bank for a loan.",
 			"The budget is {6000 euros.→5000 euros, and} Anna will ask the bank for a loan.",
+		},
+	})
+}
+
+func TestAChangeThatOnlyResemblesAMoveIsSaved(t *testing.T) {
+	t.Parallel()
+	const wrapped, issue = "\n\nNobody has cleaned or repaired anything in\nthe room.", "https://x.example/acme/app/"
+	requireMerges(t, []example{
+		{
+			"the last line of a deleted paragraph",
+			"We meet in May.\n\nStay." + wrapped, "We meet in June.\n\nStay." + wrapped,
+			"We meet in the room in May.\n\nStay.", "We meet in {June→the room in May}.\n\nStay.",
+		},
+		{
+			"a new heading of one word",
+			"Send the notes to Ann.", "Send the notes to Bob.", "Send the minutes to Ann.\n\n# Notes\n\nNew.",
+			"Send the {notes to Bob→minutes to Ann}.\n\n# Notes\n\nNew.",
+		},
+		{
+			"a Japanese ending",
+			"資料を確認してください。\n\n残す。", "書類を確認してください。\n\n残す。",
+			"資料を確認します。\n\n残す。\n\n九時に集合してください。",
+			"{書類を確認してください→資料を確認します}。\n\n残す。\n\n九時に集合してください。",
+		},
+		{
+			"a similar address",
+			"We have to fix it.\n\nStay.\n\nOld: " + issue + "9",
+			"We have to fix it now.\n\nStay.\n\nOld: " + issue + "9",
+			"We have to fix it, see " + issue + "1.\n\nStay.",
+			"We have to fix it{ now.→, see " + issue + "1.}\n\nStay.",
+		},
+		{
+			"the section of a deleted heading",
+			"# A\n\nAlpha.\n\n# B\n\nOne.\n\nTwo.", "# B\n\nOne, saved.\n\nTwo.", "# A\n\nAlpha.\n\nOne.\n\nTwo, late.",
+			"{# B\n\n→}One, saved.\n\nTwo, late.",
 		},
 	})
 }

@@ -59,7 +59,7 @@ func mergeCells(rows texts, agree agreement) (all []piece) {
 			}
 		}
 		all = append(all, agreed("|"))
-		if isBlank(cell[late]) { // another value is no move
+		if isBlank(cell[late]) || isBlank(cell[base]) { // another value is no move
 			all = append(all, mergeWhole(cell, agree)...)
 		} else {
 			all = append(all, mergeWhole(cell, texts.agree)...)
