@@ -10,6 +10,7 @@ type joins struct {
 	// gained and lost are the words that the late side has added and removed in conflicts.
 	gained, lost *movedWords
 	learned      map[piece]bool
+	halves       map[[2]string]bool // the results of isHalf since the last conflict was learned
 	changes      []lateChange
 	// refusesAll refuses every change.
 	refusesAll bool
@@ -35,6 +36,7 @@ func newJoins() *joins {
 		gained:      newMovedWords(0.5, 1),
 		lost:        newMovedWords(1, 2), // in doubt, new text is saved
 		learned:     map[piece]bool{},
+		halves:      map[[2]string]bool{},
 		sectionless: map[string]map[int]bool{},
 	}
 }
@@ -50,13 +52,20 @@ func (j *joins) request(c lateChange) (granted bool) {
 
 // isHalf reports whether a change is part of a move whose other part is in a conflict.
 func (j *joins) isHalf(c lateChange) bool {
-	return j.gained.haveTakenFrom(c.text, c.late) || j.lost.haveTakenFrom(c.late, c.text)
+	key := [2]string{c.text, c.late}
+	is, known := j.halves[key]
+	if !known {
+		is = j.gained.haveTakenFrom(c.text, c.late) || j.lost.haveTakenFrom(c.late, c.text)
+		j.halves[key] = is
+	}
+	return is
 }
 
 func (j *joins) learn(pieces []piece) {
 	for _, p := range pieces {
 		if p.late != p.text && !j.learned[p] {
 			j.learned[p] = true
+			j.halves = map[[2]string]bool{}
 			j.gained.add(p.late, p.base)
 			if p.text != "" {
 				j.lost.add(p.base, p.late)

@@ -75,11 +75,15 @@ func (m *movedWords) addSentence(words []string, gains map[string]int) {
 
 // haveTakenFrom reports whether they have a phrase or a unit of a text that its other version lacks.
 func (m *movedWords) haveTakenFrom(text, other string) bool {
-	if m.sentences == 0 {
+	if m.sentences == 0 || text == "" {
 		return false
 	}
 	if slices.ContainsFunc(ownPhrases(text, other), func(phrase string) bool { return m.phrases[phrase] }) {
 		return true
+	}
+	lost := surplus(text, other)
+	if !m.haveAny(lost) {
+		return false
 	}
 	parts := possibleUnits(text)
 	if len(parts) == 1 && isRewording(text, other) {
@@ -88,8 +92,16 @@ func (m *movedWords) haveTakenFrom(text, other string) bool {
 	if other != "" && strings.Contains(text, "|") { // a deleted row is not kept for a value such as "done"
 		parts = append(parts, fieldsOf(text)...)
 	}
-	lost := surplus(text, other)
 	return slices.ContainsFunc(parts, func(part string) bool { return m.haveTaken(part, lost) })
+}
+
+func (m *movedWords) haveAny(lost map[string]int) bool {
+	for word, count := range lost {
+		if count > 0 && m.uses[word] != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // possibleUnits returns the sentences of a paragraph. Of code, a quote or several blocks, it adds those of each line.
