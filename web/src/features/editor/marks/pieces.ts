@@ -63,8 +63,8 @@ export function piecesOf(text: string): Piece[] {
     const character = characterAt(source, at)
     const { to, kind, escaped, isSource } = longer.get(at) ?? { to: at + character.length, kind: kindOf(character) }
     const from = escaped ? at + 1 : at
-    const span = { from: from - lead.length, to: to - lead.length }
-    if (kind) pieces.push({ ...span, kind, escaped, isSource, text: source.slice(from, to), formats: bits[at]! })
+    const [start, end, text] = [from - lead.length, to - lead.length, source.slice(from, to)]
+    if (kind) pieces.push({ from: start, to: end, kind, escaped, isSource, text, formats: bits[at]! })
     at = to
   }
   return pieces
