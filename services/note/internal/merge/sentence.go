@@ -112,13 +112,14 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 	})
 	spans := span.FindAllStringIndex(text, -1)
 	start := 0
-	for segments := sentences.FromString(withoutLoneStops(plain)); segments.Next(); {
+	searched := withoutLoneStops(plain)
+	for segments := sentences.FromString(searched); segments.Next(); {
 		end := segments.End()
 		for len(spans) > 0 && spans[0][1] <= end {
 			spans = spans[1:]
 		}
 		inSpan := len(spans) > 0 && spans[0][0] < end
-		if end < len(text) && (inSpan || !isBoundary(plain[segments.Start():end], plain[end:], known)) {
+		if end < len(text) && (inSpan || !isBoundary(plain[segments.Start():end], searched[end:], known)) {
 			continue
 		}
 		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {
