@@ -14,6 +14,8 @@ it.each([
   ['Highlight', '==a *b== '],
   ['Link', '[*a](/b) a* '],
   ['Emphasis', '*a** '],
+  ['Highlight', '*==*==*=='],
+  ['StrongEmphasis', 'a*a**a*a**a*a**'],
 ])('finds each %s of a very long paragraph', (name, piece) => {
   expect(countOf(name, piece.repeat(2000))).toBe(2000)
 })
