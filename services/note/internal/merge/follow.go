@@ -10,7 +10,7 @@ const maxFollowed = 20_000
 
 // followSentences handles paragraphs that the other side has divided or joined. It makes a side's change of a
 // sentence at the sentence's new place, and in the base, so that only the move is left to merge.
-func followSentences(root *unit, s side, j *joins) {
+func followSentences(root *unit, s side, m *moves) {
 	var places, ownPlaces index // where the other side and this one have put sentences
 	for _, old := range root.in[base].all() {
 		u := old.unit
@@ -27,7 +27,7 @@ func followSentences(root *unit, s side, j *joins) {
 		for _, sentence := range sentences.in[base].children {
 			bothMove := sentence.unit.in[s] == nil && ownPlaces[sentence.text] != nil
 			c := lateChange{text: sentence.text, late: sentence.unit.each(textOf)[late]}
-			if !bothMove && (s == saved || c.late == c.text || j.request(c)) {
+			if !bothMove && (s == saved || c.late == c.text || m.request(c)) {
 				followSentence(u, s, sentence, places[sentence.text])
 			}
 		}

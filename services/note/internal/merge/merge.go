@@ -52,10 +52,10 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 		blocks[s] = frontmatter.Find(text)
 		t[s] = text[len(blocks[s].Text):]
 	}
-	at := run{ctx: ctx, joins: newJoins()}
+	at := run{ctx: ctx, moves: newMoves()}
 	pieces := mergeAll(blocks, t, at)
-	for attempt := 1; attempt <= maxReviews && !at.stopped() && at.joins.review(pieces); attempt++ {
-		at.joins.refusesAll = attempt == maxReviews
+	for attempt := 1; attempt <= maxReviews && !at.stopped() && at.moves.review(pieces); attempt++ {
+		at.moves.refusesAll = attempt == maxReviews
 		pieces = mergeAll(blocks, t, at)
 	}
 	if err := ctx.Err(); err != nil {
@@ -73,7 +73,7 @@ func AsConflict(lateText, savedText string) Result {
 type run struct {
 	ctx   context.Context //nolint:containedctx // it lasts for one call of Merge
 	depth int             // of quotes
-	joins *joins
+	moves *moves
 }
 
 // stopped reports whether Merge is going to discard the result.
@@ -81,11 +81,11 @@ func (r run) stopped() bool { return r.ctx.Err() != nil }
 
 // mergeAll merges the front matter, and the texts below it.
 func mergeAll(blocks [3]frontmatter.Block, t texts, at run) []piece {
-	pieces := mergeProperties(blocks, at.joins.agree)
-	if text, ok := at.joins.agree(t); ok {
+	pieces := mergeProperties(blocks, at.moves.agree)
+	if text, ok := at.moves.agree(t); ok {
 		return append(pieces, agreed(text))
 	}
-	return append(pieces, mergeParts(t, at.joins.parse, at)...)
+	return append(pieces, mergeParts(t, at.moves.parse, at)...)
 }
 
 // mergeParts merges texts by the nodes that parse finds.
@@ -96,11 +96,11 @@ func mergeParts(t texts, parse parser, at run) []piece {
 			return nil
 		}
 		if strings.Count(text, "\n") >= maxUnits {
-			return mergeTokens(t, linesOf, at.joins.agree)
+			return mergeTokens(t, linesOf, at.moves.agree)
 		}
 		roots[s] = parse(text)
 		if len(roots[s].children) > maxUnits {
-			return mergeTokens(t, spacedSentences, at.joins.agree)
+			return mergeTokens(t, spacedSentences, at.moves.agree)
 		}
 	}
 	return mergeTrees(t, roots, parse, at)
@@ -114,21 +114,21 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 	}
 	for _, n := range roots[base].all() {
 		if n.kind == kindTable && n.unit.isInAll() {
-			alignColumns(n.unit, at.joins)
+			alignColumns(n.unit, at.moves)
 		}
 	}
 	addUnits(root)
 	for _, s := range changed() {
 		separateReplaced(root, s)
-		followSentences(root, s, at.joins)
+		followSentences(root, s, at.moves)
 	}
 	separateOrphans(root)
 	for range maxAttempts {
 		if at.stopped() {
 			return nil
 		}
-		at.joins.markStranded(root, t)
-		at.joins.markDoubled(root)
+		at.moves.markStranded(root, t)
+		at.moves.markDoubled(root)
 		separateJoinedItems(root)
 		arrange(root)
 		w := write(root, at)
@@ -136,37 +136,12 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		if len(misplaced) == 0 {
 			return w.pieces
 		}
-		at.joins.learn(w.pieces) // a stranded unit may be what is missing
+		at.moves.learn(w.pieces) // a stranded unit may be what is missing
 		if !suggestAdditions(misplaced) && !collapseOwners(misplaced) {
 			break
 		}
 	}
 	return conflict(t)
-}
-
-// separateReplaced makes a new unit of a node that may only have taken another's place, if something would
-// otherwise get a parent that its author did not see.
-func separateReplaced(root *unit, s side) {
-	for _, n := range root.in[s].all() {
-		u := n.unit
-		if !n.replaced || !u.isInAll() || n.text == u.in[s.other()].text {
-			continue
-		}
-		losesItsText := u.isWrittenBy(saved) && u.isWrittenBelowBy(late)
-		if losesItsText || u.hasNewParentIn(s.other()) || u.isWrittenBelowBy(s.other()) {
-			separate(n, s)
-		}
-	}
-}
-
-// separate also takes the lists and the replaced nodes below n out of their units.
-func separate(n *node, s side) {
-	n.leave(s)
-	for _, child := range n.children {
-		if child.kind == kindList || child.replaced {
-			separate(child, s)
-		}
-	}
 }
 
 // suggestAdditions makes suggestions of those blocks that the late side has added. It reports whether there was any.
@@ -204,7 +179,7 @@ func mergeUnit(u *unit, at run) []piece {
 		return []piece{agreed(u.shape().text)}
 	}
 	t := u.each(textOf)
-	text, ok := at.joins.agree(t)
+	text, ok := at.moves.agree(t)
 	if ok && !u.in[late].unfit {
 		return []piece{agreed(text)}
 	}
@@ -223,29 +198,14 @@ func mergeUnit(u *unit, at run) []piece {
 		if isRefused || isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
-		return mergeCells(t, at.joins.agree)
+		return mergeCells(t, at.moves.agree)
 	case kindQuote:
 		return mergeQuote(t, at)
 	case kindOpaque:
 		return conflict(t)
 	default:
-		return mergeWhole(t, at.joins.agree)
+		return mergeWhole(t, at.moves.agree)
 	}
-}
-
-// mergeItem merges the sentences of an item. A task's box is in none of them, so that it is never doubled.
-func mergeItem(t texts, at run) []piece {
-	box := leadingBox.FindString(t[saved])
-	if box == "" || !strings.HasPrefix(t[base], box) || !strings.HasPrefix(t[late], box) {
-		if isRefused := t[saved] == t[base]; isRefused && (box != "" || leadingBox.MatchString(t[late])) {
-			return conflict(t)
-		}
-		return mergeParts(t, sentenceParser(t), at)
-	}
-	for s := range t {
-		t[s] = t[s][len(box):]
-	}
-	return append([]piece{agreed(box)}, mergeParts(t, sentenceParser(t), at)...)
 }
 
 // mergeWhole merges a sentence, heading, cell or line of code.
@@ -265,12 +225,12 @@ func mergeQuote(t texts, at run) []piece {
 	var inner texts
 	for s, text := range t {
 		if at.depth >= maxDepth || strings.Count("\n"+text, "\n"+marker) != strings.Count(text, "\n")+1 {
-			return mergeWhole(t, at.joins.agree)
+			return mergeWhole(t, at.moves.agree)
 		}
 		inner[s] = strings.ReplaceAll(text[len(marker):], "\n"+marker, "\n")
 	}
 	all := []piece{agreed(marker)}
-	for _, p := range mergeParts(inner, at.joins.parse, run{at.ctx, at.depth + 1, at.joins}) {
+	for _, p := range mergeParts(inner, at.moves.parse, run{at.ctx, at.depth + 1, at.moves}) {
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+marker)
 		p.late = strings.ReplaceAll(p.late, "\n", "\n"+marker)
 		all = append(all, p)

@@ -98,9 +98,9 @@ type table struct {
 const maxCells = 200_000
 
 // alignColumns gives a table the same columns in all texts, so that its rows can be merged cell by cell.
-func alignColumns(u *unit, j *joins) {
+func alignColumns(u *unit, m *moves) {
 	whole := u.each((*node).wholeText)
-	if strandsColumn(u, j) {
+	if strandsColumn(u, m) {
 		u.collapse(whole)
 		return
 	}
@@ -136,11 +136,11 @@ func alignColumns(u *unit, j *joins) {
 }
 
 // strandsColumn reports whether the late side has deleted a column, and has a value of the table in a suggestion.
-func strandsColumn(u *unit, j *joins) bool {
+func strandsColumn(u *unit, m *moves) bool {
 	if len(columnsOf(u.in[late]).children) >= len(columnsOf(u.in[base]).children) {
 		return false
 	}
-	isStranded := func(cell string) bool { return !j.request(lateChange{text: cell}) }
+	isStranded := func(cell string) bool { return !m.request(lateChange{text: cell}) }
 	return slices.ContainsFunc(u.in[base].children, func(row *node) bool {
 		return slices.ContainsFunc(cellsOf(row.text), isStranded)
 	})

@@ -9,12 +9,13 @@ import (
 )
 
 const (
+	anyBox    = `\[[ xX/-]\]`
 	boxLength = len("[ ]")
 	// maxTask is the size in bytes up to which an item is merged as a task. Each new assignee parses it again.
 	maxTask = 4000
 )
 
-var leadingBox = regexp.MustCompile(`^\[[ xX/-]\] `)
+var leadingBox = regexp.MustCompile(`^` + anyBox + ` `)
 
 // link matches an inline link. Its group is the address.
 var link = regexp.MustCompile(`\[[^\[\]]*\]\(([^()\s]+)\)`)
@@ -72,6 +73,21 @@ func (t *task) cutPerson(mention string, cut func(text, affix string) (string, b
 // hasPartsOf reports whether two tasks have the same box, date and assignees.
 func (t *task) hasPartsOf(other *task) bool {
 	return t.box == other.box && t.date == other.date && slices.Equal(t.people, other.people)
+}
+
+// mergeItem merges the sentences of an item. A task's box is in none of them, so that it is never doubled.
+func mergeItem(t texts, at run) []piece {
+	box := leadingBox.FindString(t[saved])
+	if box == "" || !strings.HasPrefix(t[base], box) || !strings.HasPrefix(t[late], box) {
+		if isRefused := t[saved] == t[base]; isRefused && (box != "" || leadingBox.MatchString(t[late])) {
+			return conflict(t)
+		}
+		return mergeParts(t, sentenceParser(t), at)
+	}
+	for s := range t {
+		t[s] = t[s][len(box):]
+	}
+	return append([]piece{agreed(box)}, mergeParts(t, sentenceParser(t), at)...)
 }
 
 // mergeTask merges an item in which a side has changed the box, the date or the assignees. ok is

@@ -12,7 +12,7 @@ import (
 
 // whole matches what counts as one word although Unicode divides it: a task's box, an address (the first
 // group, behind a link's text), and a number with its sign and separators.
-var whole = regexp.MustCompile(`\[[ xX/-]\]` +
+var whole = regexp.MustCompile(anyBox +
 	`|\](?:\(|: )([^\s)]+)|\w://[^\s)>|\]]+|\w@[\w-]+(?:\.[\w-]+)+` +
 	`|(?:\B[-+−])?\p{Nd}+(?:[-.,:/'’\x{a0}\x{2009}\x{202f}]\p{Nd}+| \d{3}\b)*`)
 

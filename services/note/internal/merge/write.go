@@ -125,7 +125,7 @@ func (w *writer) misplaced(parse parser) (all []*unit) {
 	for _, p := range w.pieces {
 		text.WriteString(p.text)
 	}
-	sectionless := w.run.joins.sectionlessIn(text.String())
+	sectionless := w.run.moves.sectionlessIn(text.String())
 	for _, p := range w.placed {
 		if n := p.unit.shape(); n.kind == kindHeading && n.level == 0 {
 			sectionless[p.start] = true
