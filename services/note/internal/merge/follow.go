@@ -27,7 +27,7 @@ func followSentences(root *unit, s side, m *moves) {
 		for _, sentence := range sentences.in[base].children {
 			bothMove := sentence.unit.in[s] == nil && ownPlaces[sentence.text] != nil
 			c := lateChange{text: sentence.text, late: sentence.unit.each(textOf)[late]}
-			if !bothMove && (s == saved || c.late == c.text || m.request(c)) {
+			if !bothMove && (s == saved || m.request(c)) {
 				followSentence(u, s, sentence, places[sentence.text])
 			}
 		}

@@ -7,11 +7,8 @@ import (
 	"noteworks.dev/services/api/edit"
 )
 
-// agreement is texts.agree, or something stricter.
-type agreement func(texts) (text string, ok bool)
-
 // mergeTokens merges texts as diff3 does lines. Changes merge if an unchanged token is between them.
-func mergeTokens(t texts, split func(string) []string, agree agreement) (all []piece) {
+func mergeTokens(t texts, split func(string) []string, m *moves) (all []piece) {
 	tokens := [3][]string{split(t[base]), split(t[late]), split(t[saved])}
 	var from, unchangedTo [3]int
 	mergeUntil := func(to [3]int) {
@@ -19,7 +16,7 @@ func mergeTokens(t texts, split func(string) []string, agree agreement) (all []p
 		for s := range part {
 			part[s] = strings.Join(tokens[s][from[s]:to[s]], "")
 		}
-		if text, ok := agree(part); !ok {
+		if text, ok := m.agree(part); !ok {
 			all = append(all, conflict(part)...)
 		} else if text != "" {
 			all = append(all, agreed(text))

@@ -8,7 +8,8 @@
 //   - A task's box, date and assignees merge with each other, but not with a change of its words.
 //   - Changes to different units merge, and the same change on both sides counts once.
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
-//   - If the late side has moved words into or out of a conflict, the other half of that move is a conflict, too.
+//   - If a side has moved words into a conflict, or the late side out of one, the other half of that move is a
+//     conflict, too. No word that the late side has moved into a conflict leaves the whole result.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
@@ -47,12 +48,12 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	if text, ok := t.agree(); ok {
 		return Result{Text: text}, nil
 	}
+	at := run{ctx: ctx, moves: newMoves(t), sectionless: sectionless{}}
 	var blocks [3]frontmatter.Block
 	for s, text := range t {
 		blocks[s] = frontmatter.Find(text)
 		t[s] = text[len(blocks[s].Text):]
 	}
-	at := run{ctx: ctx, moves: newMoves()}
 	pieces := mergeAll(blocks, t, at)
 	for attempt := 1; attempt <= maxReviews && !at.stopped() && at.moves.review(pieces); attempt++ {
 		at.moves.refusesAll = attempt == maxReviews
@@ -71,9 +72,15 @@ func AsConflict(lateText, savedText string) Result {
 
 // run is what a part of a merge gets from the one around it.
 type run struct {
-	ctx   context.Context //nolint:containedctx // it lasts for one call of Merge
-	depth int             // of quotes
-	moves *moves
+	ctx         context.Context //nolint:containedctx // it lasts for one call of Merge
+	depth       int             // of merges within others, as for quotes
+	moves       *moves
+	sectionless sectionless
+}
+
+func (r run) deeper() run {
+	r.depth++
+	return r
 }
 
 // stopped reports whether Merge is going to discard the result.
@@ -81,11 +88,11 @@ func (r run) stopped() bool { return r.ctx.Err() != nil }
 
 // mergeAll merges the front matter, and the texts below it.
 func mergeAll(blocks [3]frontmatter.Block, t texts, at run) []piece {
-	pieces := mergeProperties(blocks, at.moves.agree)
-	if text, ok := at.moves.agree(t); ok {
+	pieces := mergeProperties(blocks, at.moves)
+	if text, ok := at.moves.agree(t); ok && !at.moves.displaced.haveAnyOf(t) {
 		return append(pieces, agreed(text))
 	}
-	return append(pieces, mergeParts(t, at.moves.parse, at)...)
+	return append(pieces, mergeParts(t, at.sectionless.parse, at)...)
 }
 
 // mergeParts merges texts by the nodes that parse finds.
@@ -96,11 +103,11 @@ func mergeParts(t texts, parse parser, at run) []piece {
 			return nil
 		}
 		if strings.Count(text, "\n") >= maxUnits {
-			return mergeTokens(t, linesOf, at.moves.agree)
+			return mergeTokens(t, linesOf, at.moves)
 		}
 		roots[s] = parse(text)
 		if len(roots[s].children) > maxUnits {
-			return mergeTokens(t, spacedSentences, at.moves.agree)
+			return mergeTokens(t, spacedSentences, at.moves)
 		}
 	}
 	return mergeTrees(t, roots, parse, at)
@@ -122,15 +129,19 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		separateReplaced(root, s)
 		followSentences(root, s, at.moves)
 	}
-	separateOrphans(root)
+	separateOrphans(root, at)
 	for range maxAttempts {
 		if at.stopped() {
 			return nil
 		}
-		at.moves.markStranded(root, t)
+		at.moves.markStranded(root)
 		at.moves.markDoubled(root)
+		at.moves.displaced.markSources(root)
 		separateJoinedItems(root)
 		arrange(root)
+		if at.depth < maxDepth && at.sectionless.addContested(root, t) {
+			return mergeParts(t, parse, at.deeper())
+		}
 		w := write(root, at)
 		misplaced := w.misplaced(parse)
 		if len(misplaced) == 0 {
@@ -180,16 +191,14 @@ func mergeUnit(u *unit, at run) []piece {
 	}
 	t := u.each(textOf)
 	text, ok := at.moves.agree(t)
-	if ok && !u.in[late].unfit {
+	mayRestorePart := u.shape().kind.hasParts() && at.moves.displaced.haveAnyOf(t)
+	if ok && !u.in[late].unfit && !mayRestorePart {
 		return []piece{agreed(text)}
 	}
 	isRefused := !ok && !u.isWrittenBy(saved)
 	switch u.shape().kind {
 	case kindItem:
-		if pieces, ok := mergeTask(t); ok {
-			return pieces
-		}
-		return mergeItem(t, at)
+		return mergeItem(t, isRefused, at)
 	case kindParagraph:
 		return mergeParts(t, sentenceParser(t), at)
 	case kindCode:
@@ -198,23 +207,23 @@ func mergeUnit(u *unit, at run) []piece {
 		if isRefused || isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
-		return mergeCells(t, at.moves.agree)
+		return mergeCells(t, at.moves)
 	case kindQuote:
 		return mergeQuote(t, at)
 	case kindOpaque:
 		return conflict(t)
 	default:
-		return mergeWhole(t, at.moves.agree)
+		return mergeWhole(t, at.moves)
 	}
 }
 
 // mergeWhole merges a sentence, heading, cell or line of code.
-func mergeWhole(t texts, agree agreement) []piece {
-	if text, ok := agree(t); ok {
+func mergeWhole(t texts, m *moves) []piece {
+	if text, ok := m.agree(t); ok {
 		return []piece{agreed(text)}
 	}
-	if isRefused := t[saved] == t[base]; !isRefused && utf8.RuneCountInString(t[base]) > maxUnit {
-		return mergeTokens(t, spacedWords, texts.agree)
+	if utf8.RuneCountInString(t[base]) > maxUnit {
+		return mergeTokens(t, spacedWords, m)
 	}
 	return conflict(t)
 }
@@ -225,12 +234,12 @@ func mergeQuote(t texts, at run) []piece {
 	var inner texts
 	for s, text := range t {
 		if at.depth >= maxDepth || strings.Count("\n"+text, "\n"+marker) != strings.Count(text, "\n")+1 {
-			return mergeWhole(t, at.moves.agree)
+			return mergeWhole(t, at.moves)
 		}
 		inner[s] = strings.ReplaceAll(text[len(marker):], "\n"+marker, "\n")
 	}
 	all := []piece{agreed(marker)}
-	for _, p := range mergeParts(inner, at.moves.parse, run{at.ctx, at.depth + 1, at.moves}) {
+	for _, p := range mergeParts(inner, at.sectionless.parse, at.deeper()) {
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+marker)
 		p.late = strings.ReplaceAll(p.late, "\n", "\n"+marker)
 		all = append(all, p)

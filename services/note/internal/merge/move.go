@@ -9,40 +9,32 @@ import "slices"
 type moves struct {
 	// gained and lost are the words that the late side has added and removed in conflicts.
 	gained, lost *movedWords
+	displaced    *displaced
 	learned      map[piece]bool
-	halves       map[[2]string]bool // the results of isHalf since the last conflict was learned
+	halves       map[lateChange]bool // the results of isHalf since the last conflict was learned
 	changes      []lateChange
 	// refusesAll refuses every change.
 	refusesAll bool
-	// sectionless has, for each text, the offsets of the stranded headings.
-	sectionless map[string]map[int]bool
 }
 
 // lateChange is saved text, and what the late side has in its place. Either may be empty.
-type lateChange struct {
-	text, late string
-	// headings has its places, if it is a heading whose section the late side has kept.
-	headings []place
-}
+type lateChange struct{ text, late string }
 
-// place is an offset in a text, with that text's entry of moves.sectionless.
-type place struct {
-	sectionless map[int]bool
-	start       int
-}
-
-func newMoves() *moves {
+func newMoves(t texts) *moves {
 	return &moves{
-		gained:      newMovedWords(0.5, 1),
-		lost:        newMovedWords(1, 2), // in doubt, new text is saved
-		learned:     map[piece]bool{},
-		halves:      map[[2]string]bool{},
-		sectionless: map[string]map[int]bool{},
+		gained:    newMovedWords(0.5, 1),
+		lost:      newMovedWords(1, 2), // in doubt, new text is saved
+		displaced: newDisplaced(t),
+		learned:   map[piece]bool{},
+		halves:    map[lateChange]bool{},
 	}
 }
 
 // request reports whether a change may be made, and then notes it for the review.
 func (m *moves) request(c lateChange) (granted bool) {
+	if c.text == c.late {
+		return true
+	}
 	if m.refusesAll || m.isHalf(c) {
 		return false
 	}
@@ -52,11 +44,10 @@ func (m *moves) request(c lateChange) (granted bool) {
 
 // isHalf reports whether a change is part of a move whose other part is in a conflict.
 func (m *moves) isHalf(c lateChange) bool {
-	key := [2]string{c.text, c.late}
-	is, known := m.halves[key]
+	is, known := m.halves[c]
 	if !known {
 		is = m.gained.haveTakenFrom(c.text, c.late) || m.lost.haveTakenFrom(c.late, c.text)
-		m.halves[key] = is
+		m.halves[c] = is
 	}
 	return is
 }
@@ -65,8 +56,9 @@ func (m *moves) learn(pieces []piece) {
 	for _, p := range pieces {
 		if p.late != p.text && !m.learned[p] {
 			m.learned[p] = true
-			m.halves = map[[2]string]bool{}
+			m.halves = map[lateChange]bool{}
 			m.gained.add(p.late, p.base)
+			m.displaced.learn(p)
 			if p.text != "" {
 				m.lost.add(p.base, p.late)
 			}
@@ -74,58 +66,61 @@ func (m *moves) learn(pieces []piece) {
 	}
 }
 
-// agree is texts.agree, with a request for the late side's change.
+// agree is texts.agree, unless the change is half of a move.
 func (m *moves) agree(t texts) (_ string, ok bool) {
 	text, ok := t.agree()
-	if ok && text != t[saved] && !m.request(lateChange{text: t[saved], late: text}) {
+	if ok && (!m.request(lateChange{t[saved], text}) || m.displaced.haveMostOf(t)) {
 		return t[saved], false
 	}
 	return text, ok
 }
 
-// review learns the conflicts of a merge, and reports whether it has made half of a move.
+// review learns the conflicts of a merge, and reports whether it may have made half of a move.
 func (m *moves) review(pieces []piece) (found bool) {
-	changes := m.changes
-	m.changes = nil
-	if len(changes) == 0 {
-		return false
-	}
 	m.learn(pieces)
-	for _, c := range changes {
-		if !m.isHalf(c) {
-			continue
-		}
-		found = true
-		for _, heading := range c.headings {
-			heading.sectionless[heading.start] = true
-		}
+	changes, found := m.changes, m.displaced.hasGrown
+	m.changes, m.displaced.hasGrown = nil, false
+	if len(changes) == 0 || m.gained.isEmpty() && m.lost.isEmpty() {
+		return found
 	}
-	return found
+	m.learnVanished(joined(pieces, func(p piece) string { return p.text }), changes)
+	return found || slices.ContainsFunc(changes, m.isHalf)
 }
 
-// parse gives a stranded heading no section, so that the blocks below it have the same owner as in the late text.
-func (m *moves) parse(text string) *node { return parseBlocks(text, m.sectionless[text]) }
-
-func (m *moves) sectionlessIn(text string) map[int]bool {
-	if m.sectionless[text] == nil {
-		m.sectionless[text] = map[int]bool{}
+// learnVanished finds the words that a conflict has gained and the result lacks. However few they are, the changes
+// that removed them are halves. Once those are refused, their own new words may vanish, as in a shifted rota.
+func (m *moves) learnVanished(result string, changes []lateChange) {
+	removers := map[string][]*lateChange{}
+	for _, c := range changes {
+		for word := range surplus(c.text, c.late) {
+			removers[word] = append(removers[word], &c)
+		}
 	}
-	return m.sectionless[text]
+	counts, refused := countWords(lowerWords(result)), map[*lateChange]bool{}
+	for words := m.gained.gainedWords(); len(words) > 0; words = words[1:] {
+		if counts[words[0]] > 0 || m.gained.telling[words[0]] {
+			continue
+		}
+		m.gained.telling[words[0]] = true
+		for _, c := range removers[words[0]] {
+			if !refused[c] {
+				refused[c] = true
+				for word, count := range surplus(c.late, c.text) {
+					counts[word] -= count
+					words = append(words, word)
+				}
+			}
+		}
+	}
+	m.halves = map[lateChange]bool{}
 }
 
 // markStranded requests each unit that the late side has deleted.
-func (m *moves) markStranded(root *unit, t texts) {
-	inBase, inSaved := m.sectionlessIn(t[base]), m.sectionlessIn(t[saved])
+func (m *moves) markStranded(root *unit) {
 	for _, old := range root.in[base].all() {
-		n := old.unit.in[saved]
-		if n == nil || old.unit.in[late] != nil || old.unit.stranded {
-			continue
+		if u := old.unit; u.in[saved] != nil && u.in[late] == nil && !u.stranded {
+			u.stranded = old.isSectionless() || !m.request(lateChange{text: u.in[saved].text})
 		}
-		c := lateChange{text: n.text}
-		if n.level > 0 && slices.ContainsFunc(old.all(), func(below *node) bool { return below.unit.in[late] != nil }) {
-			c.headings = []place{{inBase, old.start}, {inSaved, n.start}}
-		}
-		old.unit.stranded = !m.request(c)
 	}
 }
 

@@ -2,8 +2,13 @@ package merge_test
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"noteworks.dev/test/testenv"
 )
 
 func TestASentenceThatIsJoinedToAConflictStaysInTheText(t *testing.T) {
@@ -201,9 +206,9 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 		},
 		{
 			"a paragraph of which the other one gains a word",
-			"The code is 1234, thanks.\n\nSell ripe pears now.",
-			"The code is 1234, thanks.\n\nSell ripe figs now.", "Sell ripe plums now, thanks.",
-			"Sell ripe {figs now→plums now, thanks}.",
+			"The code is 1234, thanks.\n\nSell ripe pears now.\n\nThanks!",
+			"The code is 1234, thanks.\n\nSell ripe figs now.\n\nThanks!", "Sell ripe plums now, thanks.\n\nThanks!",
+			"Sell ripe {figs now→plums now, thanks}.\n\nThanks!",
 		},
 		{
 			"a heading",
@@ -212,8 +217,9 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 		},
 		{
 			"a sentence that shares its short words",
-			"The password is hunter2.\n\nStay.\n\nIt is 100.", "The password is hunter2.\n\nStay.\n\nIt is 120.",
-			"Stay.\n\nIt is the 150.", "Stay.\n\nIt is {120→the 150}.",
+			"The password is hunter2.\n\nSee the plan.\n\nIt is 100.",
+			"The password is hunter2.\n\nSee the plan.\n\nIt is 120.",
+			"See the plan.\n\nIt is the 150.", "See the plan.\n\nIt is {120→the 150}.",
 		},
 	})
 }
@@ -247,8 +253,8 @@ func TestAChangeThatOnlyResemblesAMoveIsSaved(t *testing.T) {
 	requireMerges(t, []example{
 		{
 			"the last line of a deleted paragraph",
-			"We meet in May.\n\nStay." + wrapped, "We meet in June.\n\nStay." + wrapped,
-			"We meet in the room in May.\n\nStay.", "We meet in {June→the room in May}.\n\nStay.",
+			"We meet in May.\n\nBook the room." + wrapped, "We meet in June.\n\nBook the room." + wrapped,
+			"We meet in the room in May.\n\nBook the room.", "We meet in {June→the room in May}.\n\nBook the room.",
 		},
 		{
 			"a new heading of one word",
@@ -276,16 +282,26 @@ func TestAChangeThatOnlyResemblesAMoveIsSaved(t *testing.T) {
 	})
 }
 
-func TestValuesThatAreShiftedBesideAConflictAreSaved(t *testing.T) {
+func TestValuesThatAreShiftedBesideAConflictAreSavedUnlessOneWouldVanish(t *testing.T) {
 	t.Parallel()
-	const rota = "- Mo: %s\n- Tu: %s\n- We: %s\n- Th: %s\n- Fr: %s"
-	requireMerges(t, []example{{
-		"a rota",
-		fmt.Sprintf(rota, "Anna", "Bert", "Carl", "Dora", "Emil"),
-		fmt.Sprintf(rota, "Zoey", "Bert", "Carl", "Dora", "Emil"),
-		fmt.Sprintf(rota, "Bert", "Carl", "Dora", "Emil", "Finn"),
-		fmt.Sprintf(rota, "{Zoey→Bert}", "Carl", "Dora", "Emil", "Finn"),
-	}})
+	rota := func(names string) (text string) {
+		for day, name := range strings.Fields(names) {
+			text += fmt.Sprintf("- Day %d: %s\n", day+1, name)
+		}
+		return text
+	}
+	const old, theirs, ours = "Al Bo Cy Di Ed Flo Gus Hal", "Zoe Bo Cy Di Ed Flo Gus Hal", "Bo Cy Di Ed Flo Gus Hal Ida"
+	requireMerges(t, []example{
+		{
+			"it is elsewhere, too",
+			rota(old + " Bo"), rota(theirs + " Bo"), rota(ours + " Bo"), rota("{Zoe→Bo} Cy Di Ed Flo Gus Hal Ida Bo"),
+		},
+		{
+			"each would vanish in turn",
+			rota(old + " Jo"), rota(theirs + " Jo"), rota(ours + " Kim"),
+			rota("{Zoe→Bo} {Bo→Cy} {Cy→Di} {Di→Ed} {Ed→Flo} {Flo→Gus} {Gus→Hal} {Hal→Ida} Kim"),
+		},
+	})
 }
 
 func TestASectionThatBecomesOneConflictIsNotDoubled(t *testing.T) {
@@ -320,5 +336,184 @@ func TestJoinsInNestedQuotesCostAsMuchAsInOne(t *testing.T) { //nolint:parallelt
 	}
 	if shallow, deep := cost(5), cost(10); deep > 8*shallow {
 		t.Errorf("10 levels take %.0f allocations, and 5 levels %.0f", deep, shallow)
+	}
+}
+
+func TestAFewWordsThatAreMovedIntoAConflictStayInTheText(t *testing.T) {
+	t.Parallel()
+	const old, theirs = "\n\nIt is on Friday.", "\n\nIt is on Monday."
+	const ours, conflict = "\n\nIt is on Friday with Ben.", "\n\nIt is on {Monday→Friday with Ben}."
+	const rows, ben = "| a | b |\n| - | - |\n", "[@Ben](/people/0b0e7a3c-5d1f-4c56-9d0a-3f2b1c4d5e6f)"
+	const guests = "Ben came. Invite Ann, Ben and Carl to the party."
+	long := fmt.Sprint(rand.Perm(400))
+	requireMerges(t, []example{
+		{
+			"a name that the note has elsewhere, too",
+			guests + old, guests + theirs, "Ben came. Invite Ann and Carl to the party." + ours,
+			"Ben came. Invite Ann{, Ben→} and Carl to the party." + conflict,
+		},
+		{
+			"from a deleted sentence",
+			"Go. Nobody has asked Ben about anything." + old, "Go. Nobody has asked Ben about anything." + theirs,
+			"Go." + ours, "Go.{ Nobody has asked Ben about anything.→}" + conflict,
+		},
+		{
+			"into three conflicts",
+			"Buy tea, jam, rye.\n\n- Mo: 1\n- Tu: 2\n- We: 3", "Buy tea, jam, rye.\n\n- Mo: 4\n- Tu: 5\n- We: 6",
+			"- Mo: 1 tea\n- Tu: 2 jam\n- We: 3 rye",
+			"{Buy tea, jam, rye.\n\n→}- Mo: {4→1 tea}\n- Tu: {5→2 jam}\n- We: {6→3 rye}",
+		},
+		{
+			"from a comment of the front matter",
+			"---\n# Ben\na: 1\n---" + old, "---\n# Ben\na: 1\n---" + theirs, "---\na: 1\n---" + ours,
+			"---\n{# Ben\n→}a: 1\n---" + conflict,
+		},
+		{
+			"from a cell with another value",
+			rows + "| x | Ben |" + old, rows + "| y | Ben |" + theirs, rows + "| x | Ann |" + ours,
+			rows + "| y | {Ben→Ann} |" + conflict,
+		},
+		{
+			"from a deleted row",
+			rows + "| the whole house | Ben |" + old, rows + "| the whole house | Ben |" + theirs,
+			"| a | b |\n| - | - |" + ours, "| a | b |\n| - | - |{\n| the whole house | Ben |→}" + conflict,
+		},
+		{
+			"from a replaced column",
+			rows + "| x | Ben |" + old, rows + "| x | Ben |" + theirs, "| a | c |\n| - | - |\n| x | 9 |" + ours,
+			"| a | {b |\n| - | - |\n| x | Ben→c |\n| - | - |\n| x | 9} |" + conflict,
+		},
+		{
+			"from a very long sentence",
+			"a " + long + " Ben end" + old, "b " + long + " Ben end" + theirs, "a " + long + " end" + ours,
+			"b " + long + "{ Ben→} end" + conflict,
+		},
+		{
+			"an assignee of a ticked task",
+			"- [ ] Pay the rent for May and June " + ben + old, "- [x] Pay the rent for May and June " + ben + theirs,
+			"- [ ] Pay the rent for May and June\n\nIt is on Friday " + ben + ".",
+			"- [x] Pay the rent for May and June{ " + ben + "→}\n\nIt is on {Monday→Friday " + ben + "}.",
+		},
+	})
+}
+
+func TestAMoveBelowADeletedParentIsSuggestedWithTheSavedChanges(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{
+			"a tick",
+			"- [ ] Buy apples\n\nStay.\n\n# Later", "- [x] Buy apples\n\nStay.", "Stay.\n\n# Later\n\n- [ ] Buy apples",
+			"{- [x] Buy apples\n\n→}Stay.{→\n\n# Later\n\n- [x] Buy apples}",
+		},
+		{
+			"changes of both sides",
+			"Buy red apples. Call dear Ann.\n\nStay.\n\n# Later", "Buy red figs. Call dear Ann.\n\nStay.",
+			"Stay.\n\n# Later\n\nBuy red apples. Call dear Ben.",
+			"{Buy red figs. Call dear Ann.\n\n→}Stay.{→\n\n# Later\n\nBuy red figs. Call dear Ben.}",
+		},
+		{
+			"a new child of an indented item",
+			"- Buy apples\n  - red\n- Stay\n- Old", "- Buy apples\n  - ripe\n  - red\n- Stay",
+			"- Stay\n- Old\n  - Buy apples\n    - red",
+			"{- Buy apples\n  - ripe\n  - red\n→}- Stay{→\n- Old\n  - Buy apples\n    - ripe\n    - red}",
+		},
+	})
+}
+
+func TestTheSuggestedDeletionOfAHeadingSparesWhatTheLateSideHasKept(t *testing.T) {
+	t.Parallel()
+	const note = "## Title\n\nPay now."
+	requireMerges(t, []example{
+		{"as a quote", note, "## Title\n\n> Pay now.", "Pay now.", "{## Title\n\n→}> Pay now."},
+		{"as code", note, "## Title\n\n```\nPay now.\n```", "Pay now.", "{## Title\n\n→}```\nPay now.\n```"},
+		{"with more behind it", note, note + "\n\nOr later.", "Pay now.", "{## Title\n\n→}Pay now.\n\nOr later."},
+	})
+}
+
+func TestAcceptingPutsBackWhatTheSavedSideHasMovedIntoAConflict(t *testing.T) {
+	t.Parallel()
+	const pears, figs = "Sell the ripe pears now.", "Sell the ripe figs now."
+	const conflict = "{Buy apples: Sell the ripe pears→Sell the ripe figs} now."
+	requireMerges(t, []example{
+		{
+			"a joined sentence",
+			"Buy apples. " + pears, "Buy apples: " + pears, "Buy apples. " + figs,
+			"Buy apples{: Sell the ripe pears→. Sell the ripe figs} now.",
+		},
+		{
+			"from a paragraph with other changes, which stay",
+			"Call today. Buy apples. Go home.\n\n" + pears, "Call later. Go home.\n\nBuy apples: " + pears,
+			"Call today. Buy apples. Go home.\n\n" + figs, "Call later.{→ Buy apples.} Go home.\n\n" + conflict,
+		},
+		{
+			"into a deleted section",
+			"Go. Pay now.\n\n## Title\n\nOld.", "Go.\n\n## Title\n\nOld.\n\n> Pay now, or else.",
+			"Go. Pay now.", "Go.{\n\n## Title\n\n> Pay now, or else→ Pay now}.",
+		},
+		{
+			"a row",
+			"|a|\n|-|\n|tea|\n\n# T\n\n|b|\n|-|\n|jam|", "|a|\n|-|\n\n# T\n\n|b|\n|-|\n|jam|\n|tea|",
+			"|a|\n|-|\n|tea|", "|a|\n|-|{\n\n# T→}\n\n|b|\n|-|\n|tea|",
+		},
+		{
+			"below a heading that is made a paragraph",
+			"Pay now.\n\n## Title", "## Title\n\nPay now.", "Pay now.\n\nTitle",
+			"{## Title\n\nPay now.→Pay now.\n\nTitle}",
+		},
+		{
+			"but no word that it has deleted",
+			"Buy apples hunter2.\n\nStay.\n\n" + pears, "Stay.\n\nBuy apples: " + pears,
+			"Buy apples hunter2.\n\nStay.\n\n" + figs, "Stay.\n\n" + conflict,
+		},
+	})
+}
+
+// shuffledWords returns a note of all kinds of blocks, whose words are unique. Its late version has moved some, and
+// its saved version has replaced some.
+func shuffledWords(seed uint64) (baseText, lateText, savedText string) {
+	random := rand.New(rand.NewPCG(seed, 1))
+	shapes := []string{
+		"%s.", "# %s", "## %s", "- %s", "- [ ] %s", "1. x\n   - %s", "> %s.", "```\n%s\n```", "Go on. So %s.",
+		"| a | b |\n| - | - |\n| x | %s |",
+	}
+	layout, old := "---\n# %s\nkey: %s\n---", make([][]string, 4+random.IntN(6))
+	for range old[2:] {
+		layout += "\n\n" + shapes[random.IntN(len(shapes))]
+	}
+	for i := range old {
+		for j := range 1 + random.IntN(8) {
+			old[i] = append(old[i], fmt.Sprintf("w%dw%dw", i, j))
+		}
+	}
+	ours, theirs := slices.Clone(old), slices.Clone(old)
+	for i := range 1 + random.IntN(4) {
+		from, to := random.IntN(len(old)), random.IntN(len(old))
+		rest := random.IntN(len(ours[from]) + 1)
+		moved := ours[from][rest:]
+		ours[from] = slices.Concat(ours[from][:rest], strings.Fields(strings.Repeat("late ", random.IntN(2))))
+		ours[to] = slices.Concat(ours[to], moved)
+		theirs[to] = slices.Concat([]string{fmt.Sprint("saved", i)}, old[to][1:])
+	}
+	text := func(units [][]string) string {
+		var all []any
+		for _, words := range units {
+			all = append(all, strings.Join(words, " "))
+		}
+		return fmt.Sprintf(layout, all...)
+	}
+	return text(old), text(ours), text(theirs)
+}
+
+func TestNoWordThatBothSidesHaveKeptLeavesTheNote(t *testing.T) {
+	t.Parallel()
+	word := regexp.MustCompile(`w\dw\dw`)
+	for seed := range testenv.Size[uint64](t, 500, 5000) {
+		baseText, lateText, savedText := shuffledWords(seed)
+		r := mustMerge(baseText, lateText, savedText)
+		for _, kept := range word.FindAllString(savedText, -1) {
+			if !strings.Contains(r.Text, kept) {
+				t.Fatalf("seed %d: %s is not in %q, from the late text %q", seed, kept, shown(t, r), lateText)
+			}
+		}
 	}
 }

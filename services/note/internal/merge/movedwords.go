@@ -1,11 +1,14 @@
 package merge
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"noteworks.dev/services/api/edit"
 )
 
 const (
@@ -15,6 +18,8 @@ const (
 	maxWeight = 5
 	// phraseWeight is that of a run of words which two sentences seldom share by chance.
 	phraseWeight = 15
+	// maxValue is the number of words up to which a text that is replaced counts as a value, such as a status.
+	maxValue = 2
 )
 
 // address matches that of a link or a picture, or a bare one.
@@ -37,16 +42,32 @@ type movedWords struct {
 	phrases   map[string]bool
 	uses      map[string]*[maxGroups]use
 	sentences int
+	// telling are the words that show a move by themselves.
+	telling map[string]bool
 }
 
 func newMovedWords(share float64, minWords int) *movedWords {
 	return &movedWords{
 		share: share, minWords: minWords,
-		phrases: map[string]bool{}, uses: map[string]*[maxGroups]use{},
+		phrases: map[string]bool{}, uses: map[string]*[maxGroups]use{}, telling: map[string]bool{},
 	}
 }
 
+func (m *movedWords) isEmpty() bool { return m.sentences == 0 }
+
+func (m *movedWords) gainedWords() (all []string) {
+	for word, uses := range m.uses {
+		if slices.Contains(uses[:], gained) {
+			all = append(all, word)
+		}
+	}
+	return all
+}
+
 func (m *movedWords) add(text, other string) {
+	if text == other {
+		return
+	}
 	gains := surplus(text, other)
 	for _, sentence := range sentencesOf(text) {
 		m.addSentence(lowerWords(sentence), gains)
@@ -73,17 +94,28 @@ func (m *movedWords) addSentence(words []string, gains map[string]int) {
 	}
 }
 
-// haveTakenFrom reports whether they have a phrase or a unit of a text that its other version lacks.
+// haveTakenFrom reports whether they have something of a text that its other version lacks: a phrase, a telling
+// word, most of a unit, or most of what is cut from one.
 func (m *movedWords) haveTakenFrom(text, other string) bool {
-	if m.sentences == 0 || text == "" {
+	if m.isEmpty() || text == "" {
 		return false
 	}
 	if slices.ContainsFunc(ownPhrases(text, other), func(phrase string) bool { return m.phrases[phrase] }) {
 		return true
 	}
-	lost := surplus(text, other)
-	if !m.haveAny(lost) {
+	lost, haveAny := surplus(text, other), false
+	for word := range lost {
+		if m.telling[word] {
+			return true
+		}
+		haveAny = haveAny || m.uses[word] != nil
+	}
+	if !haveAny {
 		return false
+	}
+	isTaken := func(words []string) bool { return m.haveTaken(words, lost) }
+	if slices.ContainsFunc(cutsOf(text, other), isTaken) {
+		return true
 	}
 	parts := possibleUnits(text)
 	if len(parts) == 1 && isRewording(text, other) {
@@ -92,16 +124,20 @@ func (m *movedWords) haveTakenFrom(text, other string) bool {
 	if other != "" && strings.Contains(text, "|") { // a deleted row is not kept for a value such as "done"
 		parts = append(parts, fieldsOf(text)...)
 	}
-	return slices.ContainsFunc(parts, func(part string) bool { return m.haveTaken(part, lost) })
+	return slices.ContainsFunc(parts, func(part string) bool { return isTaken(lowerWords(part)) })
 }
 
-func (m *movedWords) haveAny(lost map[string]int) bool {
-	for word, count := range lost {
-		if count > 0 && m.uses[word] != nil {
-			return true
+// cutsOf returns the runs of words that the other version of a text lacks, with nothing in their place.
+func cutsOf(text, other string) (all [][]string) {
+	old, fresh := lowerWords(text), lowerWords(other)
+	var from edit.Match
+	for _, to := range append(edit.Matches(old, fresh), edit.Match{Before: len(old), After: len(fresh)}) {
+		if to.Before > from.Before && to.After == from.After {
+			all = append(all, old[from.Before:to.Before])
 		}
+		from = edit.Match{Before: to.Before + 1, After: to.After + 1}
 	}
-	return false
+	return all
 }
 
 // possibleUnits returns the sentences of a paragraph. Of code, a quote or several blocks, it adds those of each line.
@@ -121,8 +157,7 @@ func possibleUnits(text string) []string {
 
 // haveTaken reports whether enough of a sentence is lost to one of theirs, which has gained one of these words.
 // Who joins a sentence often changes some of it.
-func (m *movedWords) haveTaken(sentence string, lost map[string]int) bool {
-	words := lowerWords(sentence)
+func (m *movedWords) haveTaken(words []string, lost map[string]int) bool {
 	if len(words) < m.minWords {
 		return false
 	}
@@ -179,15 +214,16 @@ func weightOf(word string) int {
 // isRewording reports whether a sentence is still there, with other words in place of some, such as another name.
 func isRewording(before, after string) bool {
 	old, fresh := lowerWords(before), lowerWords(after)
-	return similarity(old, fresh) >= keptInPlace && commonWords(old, fresh) < len(fresh)
+	return (len(old) <= maxValue || similarity(old, fresh) >= keptInPlace) && commonWords(old, fresh) < len(fresh)
 }
 
-// surplus returns how much more often a text has each word than another one.
+// surplus returns the words that a text has more often than another one, and how much more.
 func surplus(text, other string) map[string]int {
 	counts := countWords(lowerWords(text))
 	for _, word := range lowerWords(other) {
 		counts[word]--
 	}
+	maps.DeleteFunc(counts, func(_ string, count int) bool { return count <= 0 })
 	return counts
 }
 

@@ -21,6 +21,9 @@ const (
 )
 
 func (k kind) isProse() bool { return k == kindHeading || k == kindItem || k == kindParagraph }
+func (k kind) hasParts() bool {
+	return k == kindParagraph || k == kindItem || k == kindCode || k == kindQuote
+}
 func (k kind) hasText() bool { return k != kindRoot && k != kindList }
 
 // node is a part of one of the three texts. In the text, it is gap, marker and text, and then its children.
@@ -70,6 +73,8 @@ func (n *node) wholeText() string {
 	}
 	return text.String()
 }
+
+func (n *node) isSectionless() bool { return n.kind == kindHeading && n.level == 0 }
 
 // owner returns the heading, item or table that n belongs to, or the root.
 func (n *node) owner() *node {

@@ -33,6 +33,15 @@ func agreed(text string) piece { return piece{text: text, late: text} }
 
 func conflict(t texts) []piece { return []piece{{text: t[saved], late: t[late], base: t[base]}} }
 
+// joined returns one of the texts of all pieces.
+func joined(all []piece, of func(piece) string) string {
+	var text strings.Builder
+	for _, p := range all {
+		text.WriteString(of(p))
+	}
+	return text.String()
+}
+
 func resultOf(all []piece) (r Result) {
 	var text, theirs, ours strings.Builder
 	at := 0

@@ -43,7 +43,7 @@ func isAnotherRow(u *unit, s side) bool {
 }
 
 // mergeCells merges a row cell by cell, if it has the same shape in all texts.
-func mergeCells(rows texts, agree agreement) (all []piece) {
+func mergeCells(rows texts, m *moves) (all []piece) {
 	old, ours, theirs := fieldsOf(rows[base]), fieldsOf(rows[late]), fieldsOf(rows[saved])
 	if len(ours) != len(old) || len(theirs) != len(old) {
 		return conflict(rows)
@@ -59,11 +59,7 @@ func mergeCells(rows texts, agree agreement) (all []piece) {
 			}
 		}
 		all = append(all, agreed("|"))
-		if isBlank(cell[late]) || isBlank(cell[base]) { // another value is no move
-			all = append(all, mergeWhole(cell, agree)...)
-		} else {
-			all = append(all, mergeWhole(cell, texts.agree)...)
-		}
+		all = append(all, mergeWhole(cell, m)...)
 	}
 	return all[1:]
 }
@@ -100,11 +96,7 @@ const maxCells = 200_000
 // alignColumns gives a table the same columns in all texts, so that its rows can be merged cell by cell.
 func alignColumns(u *unit, m *moves) {
 	whole := u.each((*node).wholeText)
-	if strandsColumn(u, m) {
-		u.collapse(whole)
-		return
-	}
-	if _, ok := whole.agree(); ok {
+	if _, ok := whole.agree(); ok && u.in[late].text == u.in[saved].text || whole[late] == whole[base] {
 		return
 	}
 	t := table{unit: u, cells: map[*node][]string{}, columns: newUnits(columnsOf(u.in[base]))}
@@ -116,6 +108,10 @@ func alignColumns(u *unit, m *moves) {
 		return
 	}
 	t.mergeColumns()
+	if t.strandsColumn(m) {
+		u.collapse(whole)
+		return
+	}
 	for s := range u.in {
 		t.rewrite(side(s))
 	}
@@ -135,15 +131,18 @@ func alignColumns(u *unit, m *moves) {
 	}
 }
 
-// strandsColumn reports whether the late side has deleted a column, and has a value of the table in a suggestion.
-func strandsColumn(u *unit, m *moves) bool {
-	if len(columnsOf(u.in[late]).children) >= len(columnsOf(u.in[base]).children) {
-		return false
+// strandsColumn reports whether the late side has deleted a column, and has one of its cells in a suggestion.
+func (t table) strandsColumn(m *moves) bool {
+	for _, column := range t.columns.in[saved].children {
+		if column.unit.presence != absent {
+			continue
+		}
+		isStranded := func(row *node) bool { return !m.request(lateChange{text: valueAt(t.cells[row], column.start)}) }
+		if !m.request(lateChange{text: column.text}) || slices.ContainsFunc(t.in[saved].children, isStranded) {
+			return true
+		}
 	}
-	isStranded := func(cell string) bool { return !m.request(lateChange{text: cell}) }
-	return slices.ContainsFunc(u.in[base].children, func(row *node) bool {
-		return slices.ContainsFunc(cellsOf(row.text), isStranded)
-	})
+	return false
 }
 
 func isDisputed(u *unit) bool { return u.presence != present }

@@ -76,10 +76,16 @@ func (t *task) hasPartsOf(other *task) bool {
 }
 
 // mergeItem merges the sentences of an item. A task's box is in none of them, so that it is never doubled.
-func mergeItem(t texts, at run) []piece {
+func mergeItem(t texts, isRefused bool, at run) []piece {
+	if p, ok := mergeTask(t); ok {
+		if !at.moves.request(lateChange{t[saved], p.text}) {
+			p.text, p.base = t[saved], t[base]
+		}
+		return []piece{p}
+	}
 	box := leadingBox.FindString(t[saved])
 	if box == "" || !strings.HasPrefix(t[base], box) || !strings.HasPrefix(t[late], box) {
-		if isRefused := t[saved] == t[base]; isRefused && (box != "" || leadingBox.MatchString(t[late])) {
+		if isRefused && (box != "" || leadingBox.MatchString(t[late])) {
 			return conflict(t)
 		}
 		return mergeParts(t, sentenceParser(t), at)
@@ -92,11 +98,11 @@ func mergeItem(t texts, at run) []piece {
 
 // mergeTask merges an item in which a side has changed the box, the date or the assignees. ok is
 // false if it is no task, or if only its words are left to merge.
-func mergeTask(t texts) (_ []piece, ok bool) {
+func mergeTask(t texts) (_ piece, ok bool) {
 	var in [3]task
 	for s, text := range t {
 		if in[s], ok = parseTask(text); !ok {
-			return nil, false
+			return piece{}, false
 		}
 	}
 	old, ours, theirs := &in[base], &in[late], &in[saved]
@@ -106,14 +112,14 @@ func mergeTask(t texts) (_ []piece, ok bool) {
 	for _, s := range changed() {
 		other := &in[s.other()]
 		if other.words != old.words && !in[s].hasPartsOf(old) && !in[s].hasPartsOf(other) {
-			return conflict(t), true
+			return conflict(t)[0], true
 		}
 	}
-	return nil, false
+	return piece{}, false
 }
 
 // mergeTaskParts makes the late side's changes in the saved text of a task with unchanged words.
-func mergeTaskParts(old, ours, theirs *task) []piece {
+func mergeTaskParts(old, ours, theirs *task) piece {
 	box, _ := texts{old.box, ours.box, theirs.box}.agree()
 	date, agrees := texts{old.date, ours.date, theirs.date}.agree()
 	with := func(date string) string {
@@ -125,9 +131,9 @@ func mergeTaskParts(old, ours, theirs *task) []piece {
 	}
 	merged, ok := parseTask(p.text)
 	if !ok || merged.words != old.words || haveOtherSuccessors(old, ours, theirs) {
-		return conflict(texts{old.text, ours.text, theirs.text})
+		return conflict(texts{old.text, ours.text, theirs.text})[0]
 	}
-	return []piece{p}
+	return p
 }
 
 func (t *task) withDate(date string) string {

@@ -109,6 +109,9 @@ func (u *unit) hasSavedBelow() bool {
 // collapse makes one opaque unit of u and all below it, with these texts.
 func (u *unit) collapse(whole texts) {
 	u.merged = nil
+	for s, n := range u.in {
+		whole[s] = n.marker + whole[s]
+	}
 	_, agrees := whole.agree()
 	for s, n := range u.in {
 		for _, below := range n.all() {
@@ -117,7 +120,7 @@ func (u *unit) collapse(whole texts) {
 			}
 			below.leave(side(s))
 		}
-		n.text = n.marker + whole[s]
+		n.text = whole[s]
 		n.kind, n.marker, n.children = kindOpaque, "", nil
 	}
 }

@@ -1,6 +1,6 @@
 package merge
 
-import "strings"
+import "slices"
 
 // writer turns the result's tree into pieces. It writes two texts at once: the result, and what that becomes if
 // all suggestions are accepted.
@@ -50,12 +50,21 @@ func (w *writer) writeChildren(parent *unit, from inherited) {
 		if own.presence == present || u.presence == suggested {
 			own.presence = u.presence
 		}
+		if own.presence == contested && keepsRow(u) {
+			own.presence = present
+		}
 		if u.shape().kind.hasText() {
 			own.ownerStart = w.writeUnit(u, from.padding+markers[i], own)
 			own.padding += paddingBelow(u, markers[i])
 		}
 		w.writeChildren(u, own)
 	}
+}
+
+// keepsRow reports whether a table has a row that stays if its deletion is accepted, and so needs its header.
+func keepsRow(u *unit) bool {
+	isKept := func(row *unit) bool { return row.in[late] != nil }
+	return u.shape().kind == kindTable && slices.ContainsFunc(u.children, isKept)
 }
 
 // writeUnit returns the unit's offset in the result.
@@ -121,18 +130,17 @@ func leadingGap(n *node) string {
 // misplaced parses the result. It returns the units that have run together with another, or have another owner
 // than they should.
 func (w *writer) misplaced(parse parser) (all []*unit) {
-	var text strings.Builder
-	for _, p := range w.pieces {
-		text.WriteString(p.text)
-	}
-	sectionless := w.run.moves.sectionlessIn(text.String())
+	text, plainHeadings := joined(w.pieces, func(p piece) string { return p.text }), map[int]bool{}
 	for _, p := range w.placed {
-		if n := p.unit.shape(); n.kind == kindHeading && n.level == 0 {
-			sectionless[p.start] = true
+		if p.unit.shape().isSectionless() {
+			plainHeadings[p.start] = true
 		}
 	}
+	if len(plainHeadings) > 0 {
+		parse = func(text string) *node { return parseBlocks(text, plainHeadings) }
+	}
 	owners := make(map[int]int, len(w.placed))
-	for _, n := range parse(text.String()).all() {
+	for _, n := range parse(text).all() {
 		owners[n.start] = n.owner().start
 	}
 	for _, p := range w.placed {
