@@ -52,3 +52,21 @@ it('"Use mine" shows all that it replaces, and lines with labels need no choice'
   await ann.screenshot('use-mine')
   expect(await struck.evaluate(({ parentElement: words }) => words!.scrollHeight - words!.clientHeight)).toBe(0)
 })
+
+it('the notice counts the conflicts that are still open', async () => {
+  const { ann, ben } = await sharedNote('Rent: 100\n\nStay.\n\nFood: 200')
+  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection/)
+  await ann.page.context().setOffline(true)
+  await replaces(ann, '100', '150')
+  await replaces(ann, '200', '250')
+  await ann.sees('On this device, not sent yet')
+  await replaces(ben, '100', '120')
+  await replaces(ben, '200', '220')
+  await ben.sees('Saved')
+  await ann.page.context().setOffline(false)
+
+  const notice = ann.page.locator('[data-test=conflict]')
+  await notice.getByText('2 of your changes conflict').waitFor()
+  await notice.getByRole('button', { name: 'Use mine' }).first().click()
+  await eventually(async () => expect(await notice.innerText()).toContain('1 of your changes conflicts'))
+})

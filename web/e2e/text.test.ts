@@ -269,3 +269,10 @@ it('a note whose only picture is a tag downloads as a zip file', async () => {
   const [download] = await Promise.all([page.waitForEvent('download'), ann.exports('Markdown')])
   expect(download.suggestedFilename()).toBe('Map.zip')
 })
+
+it('a link that is struck through shows the line', async () => {
+  const ann = await signedUp('Ann')
+  await ann.writes('Rooms', 'The [~~attic~~](https://example.org) is booked.')
+  const words = ann.page.locator('.cm-content').getByText('attic', { exact: true })
+  expect(await words.evaluate((link) => getComputedStyle(link).textDecorationLine)).toBe('underline line-through')
+})
