@@ -154,6 +154,9 @@ func (u *unit) keepIntroduction() {
 	if before.unit.parent != u.parent || slices.ContainsFunc(u.children, (*unit).isInAll) {
 		return
 	}
+	if u.in[saved] == nil && !u.isWrittenBelowBy(late) { // its items are only put back
+		return
+	}
 	u.presence = contested
 	if u.in[saved] == nil {
 		u.presence = suggested
@@ -186,7 +189,7 @@ func ordered(siblings []*unit) (result []*unit) {
 		if isPlacedLate(n.unit) {
 			continue
 		}
-		if isAnchor(n.unit) {
+		if isAnchor(n.unit) || n.isSectionless() {
 			result = append(result, following[anchor]...)
 			anchor = n.unit
 		}
@@ -218,6 +221,6 @@ func nodesIn(s side, units []*unit) (all []*node) {
 			all = append(all, u.in[s])
 		}
 	}
-	slices.SortFunc(all, func(a, b *node) int { return cmp.Compare(a.start, b.start) })
+	slices.SortStableFunc(all, func(a, b *node) int { return cmp.Compare(a.start, b.start) })
 	return all
 }

@@ -34,7 +34,7 @@ func indentOf(text string) string { return text[:len(text)-len(strings.TrimLeft(
 type blockParser struct {
 	*builder
 	headings, items []*node // those that the next block can belong to
-	// sectionless has the offsets of the headings that count as plain blocks.
+	// sectionless has the offsets of the headings that count as plain blocks, and of items that begin a list.
 	sectionless map[int]bool
 }
 
@@ -154,7 +154,8 @@ func (p *blockParser) addItem(parent *node, l line) {
 	if n := len(parent.children); n > 0 {
 		list = parent.children[n-1]
 	}
-	if list == nil || list.kind != kindList || isNumbered(list.children[0].marker) != isNumbered(marker) {
+	continues := list != nil && list.kind == kindList && isNumbered(list.children[0].marker) == isNumbered(marker)
+	if !continues || p.sectionless[l.start] {
 		list = &node{kind: kindList, start: l.start, parent: parent}
 		parent.children = append(parent.children, list)
 	}

@@ -1,15 +1,19 @@
 package merge
 
-import "sync"
+import (
+	"maps"
+	"sync"
+)
 
 // displaced has the words that the saved side has added in conflicts, and that accepting would remove. If it has
 // moved them there, the late side still has them at their old place, and a suggestion puts them back.
 type displaced struct {
+	// words has how often each was added, and 0 for the other words of those sentences.
 	words map[string]int
 	// inBase and inSaved count the words of those texts.
 	inBase, inSaved func() map[string]int
-	// hasGrown means that a word that may have been moved has been learned.
-	hasGrown bool
+	// needsMerge means that the last merge did not know a word that may have been moved.
+	needsMerge bool
 }
 
 func newDisplaced(t texts) *displaced {
@@ -20,15 +24,16 @@ func newDisplaced(t texts) *displaced {
 }
 
 func (d *displaced) learn(p piece) {
-	removed := surplus(p.text, p.late)
-	for word, count := range surplus(p.text, p.base) {
-		if removed[word] == 0 || d.inBase()[word] == 0 {
-			continue
+	added, removed := surplus(p.text, p.base), surplus(p.text, p.late)
+	maps.DeleteFunc(added, func(word string, _ int) bool { return removed[word] == 0 || d.inBase()[word] == 0 })
+	if len(added) == 0 {
+		return
+	}
+	for word := range countWords(lowerWords(p.text)) {
+		if added[word] > 0 && d.words[word] == 0 && d.inSaved()[word] <= d.inBase()[word] {
+			d.needsMerge = true
 		}
-		if d.words[word] == 0 && d.inSaved()[word] <= d.inBase()[word] {
-			d.hasGrown = true
-		}
-		d.words[word] += min(count, removed[word])
+		d.words[word] += min(added[word], removed[word])
 	}
 }
 
@@ -50,28 +55,40 @@ func (d *displaced) haveAnyOf(t texts) bool {
 	return false
 }
 
-// haveMostOf reports whether they have come from a text. They must be a phrase, or the note's last of a word. A word
-// that the saved side has deleted from the whole note never comes back, because it may be a secret.
-func (d *displaced) haveMostOf(t texts) bool {
-	taken, total, isLast := 0, 0, false
+// explain reports whether the saved side has changed a text only by moving words into conflicts. Putting them back
+// then undoes nothing else, and shows no deleted word, which may be a secret. They must be a phrase, or the note's last
+// of a word.
+func (d *displaced) explain(t texts) bool {
+	weight, isLast := 0, false
 	for word := range d.removedBy(t) {
-		if d.inSaved()[word] == 0 {
+		count, isInConflict := d.words[word]
+		switch {
+		case filler.MatchString(word):
+		case !isInConflict:
+			return false
+		case count > 0:
+			weight += weightOf(word)
+			isLast = isLast || count >= d.inSaved()[word]
+		}
+	}
+	if !isLast && weight < phraseWeight {
+		return false
+	}
+	for word := range surplus(t[saved], t[late]) {
+		if !filler.MatchString(word) {
 			return false
 		}
-		total += weightOf(word)
-		if d.words[word] > 0 {
-			taken += weightOf(word)
-		}
-		isLast = isLast || d.words[word] >= d.inSaved()[word]
 	}
-	return 2*taken >= total && (isLast || taken >= phraseWeight)
+	return true
 }
 
-// markSources suggests each unit that the saved side has deleted, if they have come from it.
+// markSources suggests each unit that the saved side has deleted, if they have come from it. One that would bring
+// back its heading or item stays deleted.
 func (d *displaced) markSources(root *unit) {
-	for _, old := range root.in[base].all() {
-		if u := old.unit; u.in[saved] == nil && u.in[late] != nil && d.haveMostOf(u.each(textOf)) {
-			u.in[late].unfit = true
+	for _, n := range root.in[late].all() {
+		u, owner := n.unit, n.owner()
+		if u.in[saved] == nil && (owner.unit.in[saved] != nil || owner.unfit) && d.explain(u.each(textOf)) {
+			n.unfit = true
 		}
 	}
 }

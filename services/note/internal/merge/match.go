@@ -173,7 +173,15 @@ func (m matcher) replaces(fresh, old *node) bool {
 	return fresh.text != old.text && !slices.ContainsFunc(wordsIn(fresh), isRare)
 }
 
-func wordsIn(n *node) []string { return wordsOf(n.text) }
+// wordsIn leaves out a task's date and assignees, which often go from one task to another.
+func wordsIn(n *node) []string {
+	if n.kind == kindItem && leadingBox.MatchString(n.text) {
+		if t, ok := parseTask(n.text); ok && hasWords(t.words) {
+			return wordsOf(t.words)
+		}
+	}
+	return wordsOf(n.text)
+}
 
 // inGaps applies each step to the unpaired children of u between those that are in order, and then descends.
 func (m matcher) inGaps(u *unit, steps ...func(old, fresh []*node)) {

@@ -9,7 +9,7 @@
 //   - Changes to different units merge, and the same change on both sides counts once.
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
 //   - If a side has moved words into a conflict, or the late side out of one, the other half of that move is a
-//     conflict, too. No word that the late side has moved into a conflict leaves the whole result.
+//     conflict, too. No word that the late side has moved into a conflict leaves the result, except a filler.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
@@ -73,13 +73,19 @@ func AsConflict(lateText, savedText string) Result {
 // run is what a part of a merge gets from the one around it.
 type run struct {
 	ctx         context.Context //nolint:containedctx // it lasts for one call of Merge
-	depth       int             // of merges within others, as for quotes
+	depth       int             // of merges within others: of quotes, of suggested tables, and of repeated ones
 	moves       *moves
 	sectionless sectionless
 }
 
 func (r run) deeper() run {
 	r.depth++
+	return r
+}
+
+// forSuggestion returns a run for a text that is only suggested, so that its moves do not matter.
+func (r run) forSuggestion() run {
+	r.moves = newMoves(texts{})
 	return r
 }
 
@@ -121,7 +127,7 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 	}
 	for _, n := range roots[base].all() {
 		if n.kind == kindTable && n.unit.isInAll() {
-			alignColumns(n.unit, at.moves)
+			alignColumns(n.unit, at)
 		}
 	}
 	addUnits(root)

@@ -9,10 +9,11 @@ import "slices"
 type moves struct {
 	// gained and lost are the words that the late side has added and removed in conflicts.
 	gained, lost *movedWords
-	displaced    *displaced
-	learned      map[piece]bool
-	halves       map[lateChange]bool // the results of isHalf since the last conflict was learned
-	changes      []lateChange
+	// displaced is for the moves of the saved side.
+	displaced *displaced
+	learned   map[piece]bool
+	halves    map[lateChange]bool // the results of isHalf since the last conflict was learned
+	changes   []lateChange
 	// refusesAll refuses every change.
 	refusesAll bool
 }
@@ -69,7 +70,7 @@ func (m *moves) learn(pieces []piece) {
 // agree is texts.agree, unless the change is half of a move.
 func (m *moves) agree(t texts) (_ string, ok bool) {
 	text, ok := t.agree()
-	if ok && (!m.request(lateChange{t[saved], text}) || m.displaced.haveMostOf(t)) {
+	if ok && (!m.request(lateChange{t[saved], text}) || m.displaced.explain(t)) {
 		return t[saved], false
 	}
 	return text, ok
@@ -78,37 +79,39 @@ func (m *moves) agree(t texts) (_ string, ok bool) {
 // review learns the conflicts of a merge, and reports whether it may have made half of a move.
 func (m *moves) review(pieces []piece) (found bool) {
 	m.learn(pieces)
-	changes, found := m.changes, m.displaced.hasGrown
-	m.changes, m.displaced.hasGrown = nil, false
+	changes, found := m.changes, m.displaced.needsMerge
+	m.changes, m.displaced.needsMerge = nil, false
 	if len(changes) == 0 || m.gained.isEmpty() && m.lost.isEmpty() {
 		return found
 	}
-	m.learnVanished(joined(pieces, func(p piece) string { return p.text }), changes)
+	m.learnVanished(joined(pieces, savedOf), changes)
 	return found || slices.ContainsFunc(changes, m.isHalf)
 }
 
 // learnVanished finds the words that a conflict has gained and the result lacks. However few they are, the changes
 // that removed them are halves. Once those are refused, their own new words may vanish, as in a shifted rota.
 func (m *moves) learnVanished(result string, changes []lateChange) {
-	removers := map[string][]*lateChange{}
-	for _, c := range changes {
+	removers := map[string][]int{}
+	for i, c := range changes {
 		for word := range surplus(c.text, c.late) {
-			removers[word] = append(removers[word], &c)
+			removers[word] = append(removers[word], i)
 		}
 	}
-	counts, refused := countWords(lowerWords(result)), map[*lateChange]bool{}
-	for words := m.gained.gainedWords(); len(words) > 0; words = words[1:] {
-		if counts[words[0]] > 0 || m.gained.telling[words[0]] {
+	counts, refused := countWords(lowerWords(result)), map[int]bool{}
+	for queue := m.gained.gainedWords(); len(queue) > 0; queue = queue[1:] {
+		vanished := queue[0]
+		if counts[vanished] > 0 || m.gained.telling[vanished] || filler.MatchString(vanished) {
 			continue
 		}
-		m.gained.telling[words[0]] = true
-		for _, c := range removers[words[0]] {
-			if !refused[c] {
-				refused[c] = true
-				for word, count := range surplus(c.late, c.text) {
-					counts[word] -= count
-					words = append(words, word)
-				}
+		m.gained.telling[vanished] = true
+		for _, i := range removers[vanished] {
+			if refused[i] {
+				continue
+			}
+			refused[i] = true
+			for word, count := range surplus(changes[i].late, changes[i].text) {
+				counts[word] -= count
+				queue = append(queue, word)
 			}
 		}
 	}

@@ -217,9 +217,8 @@ func TestWhatIsDeletedBesideAConflictLeavesTheText(t *testing.T) {
 		},
 		{
 			"a sentence that shares its short words",
-			"The password is hunter2.\n\nSee the plan.\n\nIt is 100.",
-			"The password is hunter2.\n\nSee the plan.\n\nIt is 120.",
-			"See the plan.\n\nIt is the 150.", "See the plan.\n\nIt is {120→the 150}.",
+			"The password is hunter2.\n\nStay.\n\nIt is 100.", "The password is hunter2.\n\nStay.\n\nIt is 120.",
+			"Stay.\n\nIt is the 150.", "Stay.\n\nIt is {120→the 150}.",
 		},
 	})
 }
@@ -412,6 +411,12 @@ func TestAMoveBelowADeletedParentIsSuggestedWithTheSavedChanges(t *testing.T) {
 			"{Buy red figs. Call dear Ann.\n\n→}Stay.{→\n\n# Later\n\nBuy red figs. Call dear Ben.}",
 		},
 		{
+			"a changed item that is moved below it, too",
+			"1. Buy apples\n2. Pay 10 today\n\nStay.\n\n# T\n\n1. Old", "1. Buy apples\n2. Pay 20 today\n\nStay.",
+			"Stay.\n\n# T\n\n1. Old\n2. Buy apples\n   - Pay 10 today",
+			"{1. Buy apples\n2. Pay 20 today\n\n→}Stay.{→\n\n# T\n\n1. Buy apples\n   - Pay 20 today}",
+		},
+		{
 			"a new child of an indented item",
 			"- Buy apples\n  - red\n- Stay\n- Old", "- Buy apples\n  - ripe\n  - red\n- Stay",
 			"- Stay\n- Old\n  - Buy apples\n    - red",
@@ -426,6 +431,26 @@ func TestTheSuggestedDeletionOfAHeadingSparesWhatTheLateSideHasKept(t *testing.T
 	requireMerges(t, []example{
 		{"as a quote", note, "## Title\n\n> Pay now.", "Pay now.", "{## Title\n\n→}> Pay now."},
 		{"as code", note, "## Title\n\n```\nPay now.\n```", "Pay now.", "{## Title\n\n→}```\nPay now.\n```"},
+		{
+			"in a list that runs on from the one above",
+			"- roof\n\n## No\n\n- pool\n- spa", "- roof\n\n## No\n\n- pool\n- spa\n- rent", "- roof\n\n- pool\n- spa",
+			"- roof{\n\n## No→}\n\n- pool\n- spa\n- rent",
+		},
+		{
+			"as the only item of such a list",
+			"- roof\n\n## No\n\n- pool", "- roof\n\n## No\n\n- pool\n- rent", "- roof\n\n- pool",
+			"- roof{\n\n## No→}\n\n- pool\n- rent",
+		},
+		{
+			"without taking in what is new behind it",
+			"Ann.\n\n# No\n\nBob.", "Ann.\n\n# No\n\nBob.\n\nDi.", "Ann.\n\nBob.\n\nEve.",
+			"Ann.\n\nBob.\n\nEve.{\n\n# No\n\nDi.→}",
+		},
+		{
+			"or before it",
+			"Ann.\n\n# No\n\nBob.", "Ann.\n\n# No\n\nBob.\n\nDi.", "Ann.\n\nEve.\n\nBob.",
+			"Ann.\n\nEve.{\n\n# No→}\n\nBob.\n\nDi.",
+		},
 		{"with more behind it", note, note + "\n\nOr later.", "Pay now.", "{## Title\n\n→}Pay now.\n\nOr later."},
 	})
 }
@@ -461,11 +486,44 @@ func TestAcceptingPutsBackWhatTheSavedSideHasMovedIntoAConflict(t *testing.T) {
 			"{## Title\n\nPay now.→Pay now.\n\nTitle}",
 		},
 		{
-			"but no word that it has deleted",
-			"Buy apples hunter2.\n\nStay.\n\n" + pears, "Stay.\n\nBuy apples: " + pears,
-			"Buy apples hunter2.\n\nStay.\n\n" + figs, "Stay.\n\n" + conflict,
+			"from a ticked task",
+			"- [ ] Call Ann and buy apples\n\n" + pears, "- [x] Call Ann\n\nBuy apples: " + pears,
+			"- [ ] Call Ann and buy apples\n\n" + figs, "- [x] Call Ann{→ and buy apples}\n\n" + conflict,
 		},
 	})
+}
+
+func TestAcceptingBringsBackNothingElseThatTheSavedSideHasRemoved(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ base, saved string }{
+		"a word of the sentence":          {"Buy apples hunter2.\n\n", ""},
+		"its heading":                     {"# Key hunter2\n\nBuy apples.\n\n# Next\n\n", "# Next\n\n"},
+		"its parent item":                 {"- Key hunter2\n  - Buy apples\n\n", ""},
+		"its introduction":                {"Key hunter2:\n- Buy apples\n\n", ""},
+		"a sentence of words that remain": {"Buy Ann.\n\nAnn is here.\n\n", "Ann is here.\n\n"},
+		"a value that it has replaced":    {"- Do: buy apples\n\n", "- Do: nothing\n\n"},
+	} {
+		const old, theirs, ours = "Sell ripe pears now.", "Buy apples: Sell ripe pears now.", "Sell ripe figs now."
+		r := mustMerge(c.base+"Stay.\n\n"+old, c.base+"Stay.\n\n"+ours, c.saved+"Stay.\n\n"+theirs)
+		if got := strings.TrimPrefix(accepted(t, r), "- Buy apples\n\n"); got != c.saved+"Stay.\n\n"+ours {
+			t.Errorf("%s: %q", name, shown(t, r))
+		}
+	}
+}
+
+func TestNestedMovesBelowDeletedItemsCostLittleMoreThanOne(t *testing.T) { //nolint:paralleltest // counts allocations
+	cost := func(depth int) float64 {
+		var baseText, savedText, lateText string
+		for i := range depth {
+			baseText += fmt.Sprintf("%*s- Old%d\n%[1]*[2]s- Keep this%[3]d\n", 2*i, "", i)
+			savedText += fmt.Sprintf("%*s- Keep this%d now\n", 2*i, "", i)
+			lateText += fmt.Sprintf("%*s- Old%d\n%[1]*[2]s  - Keep this%[3]d\n", 4*i, "", i)
+		}
+		return testing.AllocsPerRun(1, func() { mustMerge(baseText, lateText, savedText) })
+	}
+	if shallow, deep := cost(5), cost(10); deep > 8*shallow {
+		t.Errorf("10 levels take %.0f allocations, and 5 levels %.0f", deep, shallow)
+	}
 }
 
 // shuffledWords returns a note of all kinds of blocks, whose words are unique. Its late version has moved some, and

@@ -18,12 +18,16 @@ const (
 	maxWeight = 5
 	// phraseWeight is that of a run of words which two sentences seldom share by chance.
 	phraseWeight = 15
-	// maxValue is the number of words up to which a text that is replaced counts as a value, such as a status.
-	maxValue = 2
+	// maxValueWords is the number of words up to which a text that is replaced counts as a value, such as a status.
+	maxValueWords = 2
 )
 
 // address matches that of a link or a picture, or a bare one.
 var address = regexp.MustCompile(`\]\([^()\s]+\)|https?://[^\s()<>\]]*[\w/]`)
+
+// filler matches words that most sentences have, and that say nothing by themselves.
+var filler = regexp.MustCompile(`^(?:an?|the|and|or|of|to|in|on|at|by|for|with|is|are|it` +
+	`|de[rnms]|die|das|eine?|und|oder|von|zu|im|am|für|mit|ist|sind|es|\p{Hiragana})$`)
 
 // use says whether a sentence has a word.
 type use uint8
@@ -214,7 +218,7 @@ func weightOf(word string) int {
 // isRewording reports whether a sentence is still there, with other words in place of some, such as another name.
 func isRewording(before, after string) bool {
 	old, fresh := lowerWords(before), lowerWords(after)
-	return (len(old) <= maxValue || similarity(old, fresh) >= keptInPlace) && commonWords(old, fresh) < len(fresh)
+	return (len(old) <= maxValueWords || similarity(old, fresh) >= keptInPlace) && commonWords(old, fresh) < len(fresh)
 }
 
 // surplus returns the words that a text has more often than another one, and how much more.

@@ -64,6 +64,9 @@ func needsNumbers(list *unit) bool {
 	if list.in[base] == nil {
 		return true
 	}
+	if list.in[late].wholeText() == list.in[base].wholeText() {
+		return false
+	}
 	old := list.in[base].children
 	keeps := func(s side) bool {
 		return slices.EqualFunc(old, list.in[s].children, func(a, b *node) bool { return a.unit == b.unit })

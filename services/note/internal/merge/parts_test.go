@@ -61,6 +61,16 @@ func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
 		{"an assignee in front", "- [ ] Pay Mon", "- [ ] Pay Tue", "- [ ] @Ann Pay Mon", "- [ ] @Ann Pay Tue"},
 		{"two new assignees", "- [ ] Pay", "- [ ] Pay @Ben", "- [ ] Pay @Ann", "- [ ] Pay @Ben @Ann"},
 		{"another assignee", "- [ ] Pay @Ann", "- [x] Pay @Ann", "- [ ] Pay @Ben", "- [x] Pay @Ben"},
+		{
+			"swapped assignees",
+			"- [ ] Pay @Ann\n- [ ] Call @Ben", "- [x] Pay @Ann\n- [ ] Call @Ben", "- [ ] Pay @Ben\n- [ ] Call @Ann",
+			"- [x] Pay @Ben\n- [ ] Call @Ann",
+		},
+		{
+			"a date that goes to another task",
+			"- [ ] Pay Mon\n- [ ] Call", "- [x] Pay Mon\n- [ ] Call", "- [ ] Pay\n- [ ] Call Mon",
+			"- [x] Pay\n- [ ] Call Mon",
+		},
 		{"two dates", "- [ ] Pay", "- [ ] Pay Mon", "- [x] Pay Tue", "- [x] Pay 📅 {2031-01-13→2031-01-14}"},
 		{
 			"a tick on changed words",

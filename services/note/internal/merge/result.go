@@ -31,7 +31,12 @@ type piece struct {
 
 func agreed(text string) piece { return piece{text: text, late: text} }
 
-func conflict(t texts) []piece { return []piece{{text: t[saved], late: t[late], base: t[base]}} }
+func disputed(t texts) piece { return piece{text: t[saved], late: t[late], base: t[base]} }
+
+func conflict(t texts) []piece { return []piece{disputed(t)} }
+
+func savedOf(p piece) string { return p.text }
+func lateOf(p piece) string  { return p.late }
 
 // joined returns one of the texts of all pieces.
 func joined(all []piece, of func(piece) string) string {

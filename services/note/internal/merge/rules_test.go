@@ -255,6 +255,11 @@ func TestValuesStayInTheirColumns(t *testing.T) {
 			"|a|{b|\n|-|-|\n|1|3→\n|-|\n|1}|",
 		},
 		{
+			"accepting it undoes nothing in the other columns",
+			"|a|b|c|\n|-|-|-|\n|x|1|2|", "|a|b|c|\n|-|-|-|\n|x|3|4|\n|y|5|6|", "|a|c|\n|-|-|\n|x|2|",
+			"|a|{b|c|\n|-|-|-|\n|x|3|4|\n|y|5→c|\n|-|-|\n|x|4|\n|y}|6|",
+		},
+		{
 			"two new columns",
 			"|a|\n|-|\n|1|", "|a|b|\n|-|-|\n|1|2|", "|a|c|\n|-|-|\n|1|3|",
 			"|a|b|c|\n|-|-|-|\n|1|2|3|",
@@ -290,6 +295,7 @@ func TestNumbersAndLabelsKeepTheirMeaning(t *testing.T) {
 			"1. wash\n2. dry\n3. fold", "1. sort\n2. wash\n3. dry\n4. fold", "1. wash\n2. dry\n3. iron\n4. fold",
 			"1. sort\n2. wash\n3. dry\n4. iron\n5. fold",
 		},
+		{"a list that late has left alone", "x\n\n1. a", "x\n\n1. a\n7. b", "y\n\n1. a", "y\n\n1. a\n7. b"},
 		{"another first number", "1. a", "5. a", "1. a\n2. b", "5. a\n6. b"},
 		{"two new last steps", "1. a", "1. a\n2. b", "1. a\n2. c", "1. a\n2. b\n3. c"},
 		{"equal numbers", "1. a\n1. b", "1. a\n1. b\n1. c", "1. a\n1. b\n1. d", "1. a\n1. b\n1. c\n1. d"},

@@ -2,43 +2,69 @@ package merge
 
 // sectionless has, for each text, the offsets of the headings that count as plain blocks. The late side has deleted
 // them without their sections, and that is only suggested. The blocks below then have the same owner in all texts.
+// The late text has the offsets of the items that followed such a heading, and still begin a list.
 type sectionless map[string]map[int]bool
 
 func (s sectionless) parse(text string) *node { return parseBlocks(text, s[text]) }
 
 // addContested adds such headings of an arranged tree, and reports whether there was any.
 func (s sectionless) addContested(root *unit, t texts) (found bool) {
-	var headings []*unit
+	var offsets [3][]int
 	for _, old := range root.in[base].all() {
-		if old.level > 0 && old.unit.presence == contested && keepsSection(old.unit) {
-			headings = append(headings, old.unit)
+		if u := old.unit; old.level > 0 && u.presence == contested {
+			first, isKept := keptSection(u)
+			if !isKept {
+				continue
+			}
+			offsets[base], offsets[saved] = append(offsets[base], old.start), append(offsets[saved], u.in[saved].start)
+			if first.kind == kindItem {
+				offsets[late] = append(offsets[late], first.start)
+			}
 		}
 	}
-	if len(headings) == 0 {
-		return false
-	}
-	for _, in := range []side{base, saved} {
-		if s[t[in]] == nil {
-			s[t[in]] = map[int]bool{}
-		}
-		offsets := s[t[in]]
-		for _, heading := range headings {
-			offsets[heading.in[in].start] = true
+	for in, all := range offsets {
+		if len(all) > 0 {
+			s.add(t[in], all)
 		}
 	}
-	return true
+	return len(offsets[base]) > 0
 }
 
-// keepsSection reports whether the late side has more than half of what was below a heading, or anything of a
-// stranded one. Otherwise it has deleted the section, and moved the rest.
-func keepsSection(heading *unit) bool {
-	kept, deleted := 0, 0
-	for _, n := range heading.in[base].all() {
-		if n.unit.in[late] != nil {
-			kept++
-		} else {
+func (s sectionless) add(text string, offsets []int) {
+	known := s[text]
+	if known == nil {
+		known = map[int]bool{}
+		s[text] = known
+	}
+	for _, offset := range offsets {
+		known[offset] = true
+	}
+}
+
+// keptSection returns the first late node of what was below a heading. The section is kept if the heading is
+// stranded, or if most of it is left, and nothing else would come below the heading with it.
+func keptSection(heading *unit) (first *node, isKept bool) {
+	kept, deleted := map[*node]bool{}, 0
+	for _, old := range heading.in[base].all() {
+		n := old.unit.in[late]
+		switch {
+		case !old.kind.hasText():
+		case n == nil:
 			deleted++
+		default:
+			kept[n] = true
+			if first == nil || n.start < first.start {
+				first = n
+			}
 		}
 	}
-	return kept > deleted || kept > 0 && heading.stranded
+	if heading.stranded {
+		return first, first != nil
+	}
+	behind := first
+	for kept[behind] {
+		behind = behind.next
+	}
+	endsSection := behind == nil || behind.level > 0 && behind.level <= heading.in[base].level
+	return first, len(kept) > deleted && endsSection
 }

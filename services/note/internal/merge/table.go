@@ -94,9 +94,11 @@ type table struct {
 const maxCells = 200_000
 
 // alignColumns gives a table the same columns in all texts, so that its rows can be merged cell by cell.
-func alignColumns(u *unit, m *moves) {
+func alignColumns(u *unit, at run) {
 	whole := u.each((*node).wholeText)
-	if _, ok := whole.agree(); ok && u.in[late].text == u.in[saved].text || whole[late] == whole[base] {
+	_, agrees := whole.agree()
+	// Even where only the late side has changed columns, a refused row must fit them.
+	if whole[late] == whole[base] || agrees && u.in[late].text == u.in[saved].text {
 		return
 	}
 	t := table{unit: u, cells: map[*node][]string{}, columns: newUnits(columnsOf(u.in[base]))}
@@ -108,18 +110,13 @@ func alignColumns(u *unit, m *moves) {
 		return
 	}
 	t.mergeColumns()
-	if t.strandsColumn(m) {
-		u.collapse(whole)
-		return
-	}
 	for s := range u.in {
 		t.rewrite(side(s))
 	}
 	for _, s := range changed() {
 		match(u, s, u.in[s])
 	}
-	isOrphaned := func(row *node) bool { return t.orphans(row, saved) != "" }
-	if slices.ContainsFunc(u.in[saved].children, isOrphaned) || slices.ContainsFunc(t.columns.children, isDisputed) {
+	if slices.ContainsFunc(t.columns.children, isDisputed) {
 		u.collapse(whole)
 		return
 	}
@@ -129,6 +126,20 @@ func alignColumns(u *unit, m *moves) {
 			row.unfit = true
 		}
 	}
+	isOrphaned := func(row *node) bool { return t.orphans(row, saved) != "" }
+	if slices.ContainsFunc(u.in[saved].children, isOrphaned) || t.strandsColumn(at.moves) {
+		if !agrees && at.depth < maxDepth {
+			whole[late] = t.merged(at)
+		}
+		u.collapse(whole)
+	}
+}
+
+// merged returns the rewritten table with the changes of both sides, so that accepting it only deletes columns.
+func (t table) merged(at run) string {
+	dedented := func(n *node) string { return strings.ReplaceAll(n.wholeText(), "\n"+n.marker, "\n") }
+	pieces := mergeParts(t.each(dedented), at.sectionless.parse, at.forSuggestion().deeper())
+	return strings.ReplaceAll(joined(pieces, lateOf), "\n", "\n"+t.in[late].marker)
 }
 
 // strandsColumn reports whether the late side has deleted a column, and has one of its cells in a suggestion.

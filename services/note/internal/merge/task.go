@@ -83,17 +83,20 @@ func mergeItem(t texts, isRefused bool, at run) []piece {
 		}
 		return []piece{p}
 	}
-	box := leadingBox.FindString(t[saved])
-	if box == "" || !strings.HasPrefix(t[base], box) || !strings.HasPrefix(t[late], box) {
-		if isRefused && (box != "" || leadingBox.MatchString(t[late])) {
+	var boxes texts
+	for s, text := range t {
+		boxes[s] = leadingBox.FindString(text)
+	}
+	if boxes[saved] == "" || boxes[base] == "" || boxes[late] != boxes[base] {
+		if isRefused && boxes != (texts{}) {
 			return conflict(t)
 		}
 		return mergeParts(t, sentenceParser(t), at)
 	}
 	for s := range t {
-		t[s] = t[s][len(box):]
+		t[s] = t[s][len(boxes[s]):]
 	}
-	return append([]piece{agreed(box)}, mergeParts(t, sentenceParser(t), at)...)
+	return append([]piece{agreed(boxes[saved])}, mergeParts(t, sentenceParser(t), at)...)
 }
 
 // mergeTask merges an item in which a side has changed the box, the date or the assignees. ok is
@@ -112,7 +115,7 @@ func mergeTask(t texts) (_ piece, ok bool) {
 	for _, s := range changed() {
 		other := &in[s.other()]
 		if other.words != old.words && !in[s].hasPartsOf(old) && !in[s].hasPartsOf(other) {
-			return conflict(t)[0], true
+			return disputed(t), true
 		}
 	}
 	return piece{}, false
@@ -131,7 +134,7 @@ func mergeTaskParts(old, ours, theirs *task) piece {
 	}
 	merged, ok := parseTask(p.text)
 	if !ok || merged.words != old.words || haveOtherSuccessors(old, ours, theirs) {
-		return conflict(texts{old.text, ours.text, theirs.text})[0]
+		return disputed(texts{old.text, ours.text, theirs.text})
 	}
 	return p
 }

@@ -130,7 +130,7 @@ func leadingGap(n *node) string {
 // misplaced parses the result. It returns the units that have run together with another, or have another owner
 // than they should.
 func (w *writer) misplaced(parse parser) (all []*unit) {
-	text, plainHeadings := joined(w.pieces, func(p piece) string { return p.text }), map[int]bool{}
+	text, plainHeadings := joined(w.pieces, savedOf), map[int]bool{}
 	for _, p := range w.placed {
 		if p.unit.shape().isSectionless() {
 			plainHeadings[p.start] = true
