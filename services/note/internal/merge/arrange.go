@@ -147,14 +147,11 @@ func (u *unit) keepIntroduction() {
 	if u.presence != present || u.isInAll() || u.in[base] == nil || u.shape().kind != kindList {
 		return
 	}
-	before := u.shape().children[0].prev
-	if before == nil || before.kind != kindParagraph || before.unit.presence != absent {
+	before := u.shape().introduction()
+	if before == nil || before.unit.presence != absent {
 		return
 	}
 	if before.unit.parent != u.parent || slices.ContainsFunc(u.children, (*unit).isInAll) {
-		return
-	}
-	if u.in[saved] == nil && !u.isWrittenBelowBy(late) { // its items are only put back
 		return
 	}
 	u.presence = contested

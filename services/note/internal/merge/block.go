@@ -34,12 +34,12 @@ func indentOf(text string) string { return text[:len(text)-len(strings.TrimLeft(
 type blockParser struct {
 	*builder
 	headings, items []*node // those that the next block can belong to
-	// sectionless has the offsets of the headings that count as plain blocks, and of items that begin a list.
-	sectionless map[int]bool
+	// exceptions has the offsets of the headings that count as plain blocks, and of items that begin a list.
+	exceptions map[int]bool
 }
 
-func parseBlocks(text string, sectionless map[int]bool) *node {
-	p := blockParser{builder: newBuilder(text), sectionless: sectionless}
+func parseBlocks(text string, exceptions map[int]bool) *node {
+	p := blockParser{builder: newBuilder(text), exceptions: exceptions}
 	p.headings = []*node{p.root}
 	for at := 0; at < len(text); {
 		l := p.lineAt(at)
@@ -136,7 +136,7 @@ func (p *blockParser) closingFence(l line) line {
 }
 
 func (p *blockParser) addHeading(level int, l line, marker string, end int) {
-	if p.sectionless[l.start] {
+	if p.exceptions[l.start] {
 		p.add(p.headings[len(p.headings)-1], kindHeading, l.start, len(l.indent+marker), end)
 		return
 	}
@@ -155,7 +155,7 @@ func (p *blockParser) addItem(parent *node, l line) {
 		list = parent.children[n-1]
 	}
 	continues := list != nil && list.kind == kindList && isNumbered(list.children[0].marker) == isNumbered(marker)
-	if !continues || p.sectionless[l.start] {
+	if !continues || p.exceptions[l.start] {
 		list = &node{kind: kindList, start: l.start, parent: parent}
 		parent.children = append(parent.children, list)
 	}

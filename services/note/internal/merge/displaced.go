@@ -2,14 +2,17 @@ package merge
 
 import (
 	"maps"
+	"slices"
+	"strings"
 	"sync"
 )
 
 // displaced has the words that the saved side has added in conflicts, and that accepting would remove. If it has
 // moved them there, the late side still has them at their old place, and a suggestion puts them back.
 type displaced struct {
-	// words has how often each was added, and 0 for the other words of those sentences.
 	words map[string]int
+	// around has all words of those conflicts.
+	around map[string]bool
 	// inBase and inSaved count the words of those texts.
 	inBase, inSaved func() map[string]int
 	// needsMerge means that the last merge did not know a word that may have been moved.
@@ -20,7 +23,9 @@ func newDisplaced(t texts) *displaced {
 	counts := func(s side) func() map[string]int {
 		return sync.OnceValue(func() map[string]int { return countWords(lowerWords(t[s])) })
 	}
-	return &displaced{words: map[string]int{}, inBase: counts(base), inSaved: counts(saved)}
+	return &displaced{
+		words: map[string]int{}, around: map[string]bool{}, inBase: counts(base), inSaved: counts(saved),
+	}
 }
 
 func (d *displaced) learn(p piece) {
@@ -29,8 +34,11 @@ func (d *displaced) learn(p piece) {
 	if len(added) == 0 {
 		return
 	}
-	for word := range countWords(lowerWords(p.text)) {
-		if added[word] > 0 && d.words[word] == 0 && d.inSaved()[word] <= d.inBase()[word] {
+	for _, word := range lowerWords(p.text) {
+		d.around[word] = true
+	}
+	for word := range added {
+		if d.words[word] == 0 && d.inSaved()[word] <= d.inBase()[word] {
 			d.needsMerge = true
 		}
 		d.words[word] += min(added[word], removed[word])
@@ -55,39 +63,48 @@ func (d *displaced) haveAnyOf(t texts) bool {
 	return false
 }
 
-// explain reports whether the saved side has changed a text only by moving words into conflicts. Putting them back
-// then undoes nothing else, and shows no deleted word, which may be a secret. They must be a phrase, or the note's last
-// of a word.
-func (d *displaced) explain(t texts) bool {
+// areOnlyChangeOf reports whether the saved side has changed a text only by moving words into conflicts. Putting them
+// back then undoes nothing else, and shows no deleted word, which may be a secret. They must be a phrase, or the
+// note's last of a word.
+func (d *displaced) areOnlyChangeOf(t texts) bool {
 	weight, isLast := 0, false
 	for word := range d.removedBy(t) {
-		count, isInConflict := d.words[word]
-		switch {
+		switch count := d.words[word]; {
 		case filler.MatchString(word):
-		case !isInConflict:
+		case !d.around[word]:
 			return false
 		case count > 0:
 			weight += weightOf(word)
 			isLast = isLast || count >= d.inSaved()[word]
 		}
 	}
-	if !isLast && weight < phraseWeight {
-		return false
-	}
-	for word := range surplus(t[saved], t[late]) {
-		if !filler.MatchString(word) {
+	return (isLast || weight >= phraseWeight) && isCutFrom(t[saved], t[late])
+}
+
+// isCutFrom reports whether a text has only words and marks of another one, in their order. Its box and the
+// punctuation between clauses do not count.
+func isCutFrom(text, other string) bool {
+	rest := split(strings.ToLower(other))
+	for _, token := range split(strings.ToLower(leadingBox.ReplaceAllString(text, ""))) {
+		if strings.Trim(token, " \n.,;:。、") == "" {
+			continue
+		}
+		at := slices.Index(rest, token)
+		if at < 0 {
 			return false
 		}
+		rest = rest[at+1:]
 	}
 	return true
 }
 
 // markSources suggests each unit that the saved side has deleted, if they have come from it. One that would bring
-// back its heading or item stays deleted.
+// back its heading, item or introduction stays deleted.
 func (d *displaced) markSources(root *unit) {
+	isGone := func(n *node) bool { return n != nil && n.unit.in[base] != nil && n.unit.in[saved] == nil && !n.unfit }
 	for _, n := range root.in[late].all() {
-		u, owner := n.unit, n.owner()
-		if u.in[saved] == nil && (owner.unit.in[saved] != nil || owner.unfit) && d.explain(u.each(textOf)) {
+		isAlone := isGone(n.owner()) || isGone(n.parent) && isGone(n.parent.introduction())
+		if isGone(n) && !isAlone && d.areOnlyChangeOf(n.unit.each(textOf)) {
 			n.unfit = true
 		}
 	}

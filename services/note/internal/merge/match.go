@@ -1,6 +1,7 @@
 package merge
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"sync"
@@ -35,7 +36,8 @@ func match(root *unit, s side, changed *node) {
 	root.join(s, changed)
 	old, fresh := root.in[base].all(), changed.all()
 	m := matcher{s, sync.OnceValue(func() index { return indexOf(old, wordsIn) })}
-	m.pairUnique(old, fresh)
+	m.pairUnique(old, fresh, textOf)
+	m.pairUnique(m.unpaired(old), m.unpaired(fresh), taskWords)
 	m.inGaps(root, m.pairEqual)
 	m.pairByRareWords(m.unpaired(old), m.unpaired(fresh))
 	for _, n := range slices.Backward(m.unpaired(old)) {
@@ -78,12 +80,12 @@ func indexOf(all []*node, keysOf func(*node) []string) index {
 	return x
 }
 
-func (m matcher) pairUnique(old, fresh []*node) {
-	text := func(n *node) []string { return []string{n.text} }
-	before, after := indexOf(old, text), indexOf(fresh, text)
-	for _, n := range old {
-		if before[n.text] == n && after[n.text] != nil && hasWords(n.text) {
-			m.pair(n, after[n.text])
+func (m matcher) pairUnique(old, fresh []*node, keyOf func(*node) string) {
+	keys := func(n *node) []string { return []string{keyOf(n)} }
+	before, after := indexOf(old, keys), indexOf(fresh, keys)
+	for key, n := range before {
+		if n != nil && after[key] != nil && hasWords(key) {
+			m.pair(n, after[key])
 		}
 	}
 }
@@ -97,7 +99,7 @@ func (m matcher) pairEqual(old, fresh []*node) {
 
 // pairByRareWords finds candidates by the words that only one node has on each side, so its time is linear.
 func (m matcher) pairByRareWords(old, fresh []*node) {
-	after := indexOf(fresh, wordsIn)
+	after, isMixed := indexOf(fresh, wordsIn), m.mixed(fresh)
 	for _, n := range old {
 		var votes []*node
 		own := wordsIn(n)
@@ -106,11 +108,32 @@ func (m matcher) pairByRareWords(old, fresh []*node) {
 				votes = append(votes, after[word])
 			}
 		}
+		keeps := func(other *node, share float64) bool {
+			return other != nil && len(other.text) <= 4*len(n.text) && similarity(own, wordsIn(other)) >= share
+		}
 		best := mostFrequent(votes)
-		if best != nil && len(best.text) <= 4*len(n.text) && similarity(own, wordsIn(best)) >= keptWhenMoved {
+		// If most of a node has gone into another one, it is still what is left of it.
+		rest := mostFrequent(slices.DeleteFunc(votes, func(other *node) bool { return isMixed[other] }))
+		if rest != best && keeps(rest, keptInPlace) && commonWords(own, wordsIn(rest)) == len(wordsIn(rest)) {
+			m.pair(n, rest)
+		} else if keeps(best, keptWhenMoved) {
 			m.pair(n, best)
 		}
 	}
+}
+
+// mixed returns the nodes that have rare words of several old ones.
+func (m matcher) mixed(fresh []*node) map[*node]bool {
+	isMixed := map[*node]bool{}
+	for _, n := range fresh {
+		var first *node
+		for _, word := range wordsIn(n) {
+			owner := m.owners()[word]
+			first = cmp.Or(first, owner)
+			isMixed[n] = isMixed[n] || owner != nil && owner != first
+		}
+	}
+	return isMixed
 }
 
 func (m matcher) pairByChildren(n *node) {
@@ -173,15 +196,7 @@ func (m matcher) replaces(fresh, old *node) bool {
 	return fresh.text != old.text && !slices.ContainsFunc(wordsIn(fresh), isRare)
 }
 
-// wordsIn leaves out a task's date and assignees, which often go from one task to another.
-func wordsIn(n *node) []string {
-	if n.kind == kindItem && leadingBox.MatchString(n.text) {
-		if t, ok := parseTask(n.text); ok && hasWords(t.words) {
-			return wordsOf(t.words)
-		}
-	}
-	return wordsOf(n.text)
-}
+func wordsIn(n *node) []string { return wordsOf(n.text) }
 
 // inGaps applies each step to the unpaired children of u between those that are in order, and then descends.
 func (m matcher) inGaps(u *unit, steps ...func(old, fresh []*node)) {

@@ -48,7 +48,7 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	if text, ok := t.agree(); ok {
 		return Result{Text: text}, nil
 	}
-	at := run{ctx: ctx, moves: newMoves(t), sectionless: sectionless{}}
+	at := run{ctx: ctx, moves: newMoves(t), sections: keptSections{}}
 	var blocks [3]frontmatter.Block
 	for s, text := range t {
 		blocks[s] = frontmatter.Find(text)
@@ -72,10 +72,10 @@ func AsConflict(lateText, savedText string) Result {
 
 // run is what a part of a merge gets from the one around it.
 type run struct {
-	ctx         context.Context //nolint:containedctx // it lasts for one call of Merge
-	depth       int             // of merges within others: of quotes, of suggested tables, and of repeated ones
-	moves       *moves
-	sectionless sectionless
+	ctx      context.Context //nolint:containedctx // it lasts for one call of Merge
+	depth    int             // of merges within others: of quotes, of suggested tables, and of repeated ones
+	moves    *moves
+	sections keptSections
 }
 
 func (r run) deeper() run {
@@ -98,7 +98,7 @@ func mergeAll(blocks [3]frontmatter.Block, t texts, at run) []piece {
 	if text, ok := at.moves.agree(t); ok && !at.moves.displaced.haveAnyOf(t) {
 		return append(pieces, agreed(text))
 	}
-	return append(pieces, mergeParts(t, at.sectionless.parse, at)...)
+	return append(pieces, mergeParts(t, at.sections.parse, at)...)
 }
 
 // mergeParts merges texts by the nodes that parse finds.
@@ -145,7 +145,7 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		at.moves.displaced.markSources(root)
 		separateJoinedItems(root)
 		arrange(root)
-		if at.depth < maxDepth && at.sectionless.addContested(root, t) {
+		if at.depth < maxDepth && at.sections.addContested(root, t) {
 			return mergeParts(t, parse, at.deeper())
 		}
 		w := write(root, at)
@@ -213,7 +213,7 @@ func mergeUnit(u *unit, at run) []piece {
 		if isRefused || isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
-		return mergeCells(t, at.moves)
+		return mergeRow(t, u.in[late].unfit, at.moves)
 	case kindQuote:
 		return mergeQuote(t, at)
 	case kindOpaque:
@@ -245,7 +245,7 @@ func mergeQuote(t texts, at run) []piece {
 		inner[s] = strings.ReplaceAll(text[len(marker):], "\n"+marker, "\n")
 	}
 	all := []piece{agreed(marker)}
-	for _, p := range mergeParts(inner, at.sectionless.parse, at.deeper()) {
+	for _, p := range mergeParts(inner, at.sections.parse, at.deeper()) {
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+marker)
 		p.late = strings.ReplaceAll(p.late, "\n", "\n"+marker)
 		all = append(all, p)

@@ -2,10 +2,10 @@ package merge
 
 import "slices"
 
-// moves keeps the two halves of a late move together, as when sentences are joined or divided. Text that has moved
-// into a conflict is stranded: it would leave the result, although nobody has deleted it. Text that has moved out of
-// one would be doubled. The conflicts are known only after a merge. It therefore notes the changes that it makes, and
-// is repeated if the review finds such a half among them.
+// moves keeps the two halves of a move together, as when sentences are joined or divided. Text that the late side
+// has moved into a conflict is stranded: it would leave the result, although nobody has deleted it. Text that it has
+// moved out of one would be doubled. The conflicts are known only after a merge. It therefore notes the changes that
+// it makes, and is repeated if the review finds such a half among them.
 type moves struct {
 	// gained and lost are the words that the late side has added and removed in conflicts.
 	gained, lost *movedWords
@@ -70,7 +70,7 @@ func (m *moves) learn(pieces []piece) {
 // agree is texts.agree, unless the change is half of a move.
 func (m *moves) agree(t texts) (_ string, ok bool) {
 	text, ok := t.agree()
-	if ok && (!m.request(lateChange{t[saved], text}) || m.displaced.explain(t)) {
+	if ok && (!m.request(lateChange{t[saved], text}) || m.displaced.areOnlyChangeOf(t)) {
 		return t[saved], false
 	}
 	return text, ok

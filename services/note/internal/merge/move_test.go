@@ -232,6 +232,14 @@ func TestWhatIsMovedOutOfAConflictIsNotDoubled(t *testing.T) {
 			"It starts at 10 in the library. Coffee follows.", "It starts at {11→10 in the library}. Coffee follows.",
 		},
 		{
+			"the larger part, into another paragraph",
+			"It costs 500 EUR, and the final report is due in March.\n\nAnn writes.",
+			"It costs 600 EUR, and the final report is due in March.\n\nAnn writes.",
+			"It costs 500 EUR.\n\nAnn writes. The final report is due in March.",
+			"It costs {600 EUR, and the final report is due in March→500 EUR}.\n\n" +
+				"Ann writes.{→ The final report is due in March.}",
+		},
+		{
 			"into an empty cell",
 			"| a | b |\n| - | - |\n| Buy apples | |", "| a | b |\n| - | - |\n| Buy figs | |",
 			"| a | b |\n| - | - |\n| | Buy apples |", "| a | b |\n| - | - |\n| {Buy figs →}| {→Buy apples }|",
@@ -373,6 +381,11 @@ func TestAFewWordsThatAreMovedIntoAConflictStayInTheText(t *testing.T) {
 			rows + "| y | {Ben→Ann} |" + conflict,
 		},
 		{
+			"a short value",
+			"- Owner: IT\n- Backup: HR", "- Owner: IT\n- Backup: Sales", "- Owner: Legal\n- Backup: IT",
+			"- Owner: {IT→Legal}\n- Backup: {Sales→IT}",
+		},
+		{
 			"from a deleted row",
 			rows + "| the whole house | Ben |" + old, rows + "| the whole house | Ben |" + theirs,
 			"| a | b |\n| - | - |" + ours, "| a | b |\n| - | - |{\n| the whole house | Ben |→}" + conflict,
@@ -415,6 +428,12 @@ func TestAMoveBelowADeletedParentIsSuggestedWithTheSavedChanges(t *testing.T) {
 			"1. Buy apples\n2. Pay 10 today\n\nStay.\n\n# T\n\n1. Old", "1. Buy apples\n2. Pay 20 today\n\nStay.",
 			"Stay.\n\n# T\n\n1. Old\n2. Buy apples\n   - Pay 10 today",
 			"{1. Buy apples\n2. Pay 20 today\n\n→}Stay.{→\n\n# T\n\n1. Buy apples\n   - Pay 20 today}",
+		},
+		{
+			"a new line of indented code",
+			"- Run\n  ```\n  a\n  ```\n- Stay\n- Old", "- Run\n  ```\n  a\n  b\n  ```\n- Stay",
+			"- Stay\n- Old\n  - Run\n    ```\n    a\n    ```",
+			"{- Run\n  ```\n  a\n  b\n  ```\n→}- Stay{→\n- Old\n  - Run\n    ```\n    a\n    b\n    ```}",
 		},
 		{
 			"a new child of an indented item",
@@ -486,6 +505,11 @@ func TestAcceptingPutsBackWhatTheSavedSideHasMovedIntoAConflict(t *testing.T) {
 			"{## Title\n\nPay now.→Pay now.\n\nTitle}",
 		},
 		{
+			"below a new heading",
+			"Pay now.\n\n> Sell ripe pears.", "> Sell ripe pears, pay now.", "# New\n\nPay now.",
+			"{> Sell ripe pears, pay now.\n\n→}# New{→\n\nPay now.}",
+		},
+		{
 			"from a ticked task",
 			"- [ ] Call Ann and buy apples\n\n" + pears, "- [x] Call Ann\n\nBuy apples: " + pears,
 			"- [ ] Call Ann and buy apples\n\n" + figs, "- [x] Call Ann{→ and buy apples}\n\n" + conflict,
@@ -501,11 +525,14 @@ func TestAcceptingBringsBackNothingElseThatTheSavedSideHasRemoved(t *testing.T) 
 		"its parent item":                 {"- Key hunter2\n  - Buy apples\n\n", ""},
 		"its introduction":                {"Key hunter2:\n- Buy apples\n\n", ""},
 		"a sentence of words that remain": {"Buy Ann.\n\nAnn is here.\n\n", "Ann is here.\n\n"},
+		"Japanese words":                  {"あいことば, buy apples.\n\n", ""},
+		"an order that it has changed":    {"Ann pays Bob, buy apples.\n\n", "Bob pays Ann.\n\n"},
+		"a sign":                          {"Pay -100, buy apples.\n\n", "Pay 100.\n\n"},
 		"a value that it has replaced":    {"- Do: buy apples\n\n", "- Do: nothing\n\n"},
 	} {
 		const old, theirs, ours = "Sell ripe pears now.", "Buy apples: Sell ripe pears now.", "Sell ripe figs now."
 		r := mustMerge(c.base+"Stay.\n\n"+old, c.base+"Stay.\n\n"+ours, c.saved+"Stay.\n\n"+theirs)
-		if got := strings.TrimPrefix(accepted(t, r), "- Buy apples\n\n"); got != c.saved+"Stay.\n\n"+ours {
+		if got := accepted(t, r); got != c.saved+"Stay.\n\n"+ours {
 			t.Errorf("%s: %q", name, shown(t, r))
 		}
 	}

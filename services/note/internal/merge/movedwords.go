@@ -25,9 +25,8 @@ const (
 // address matches that of a link or a picture, or a bare one.
 var address = regexp.MustCompile(`\]\([^()\s]+\)|https?://[^\s()<>\]]*[\w/]`)
 
-// filler matches words that most sentences have, and that say nothing by themselves.
-var filler = regexp.MustCompile(`^(?:an?|the|and|or|of|to|in|on|at|by|for|with|is|are|it` +
-	`|de[rnms]|die|das|eine?|und|oder|von|zu|im|am|für|mit|ist|sind|es|\p{Hiragana})$`)
+// filler matches English and German words that most sentences have, and that are no name or value.
+var filler = regexp.MustCompile(`^(?:the|and|of|to|for|with|is|are|de[rn]|die|das|eine?|und|von|für|ist|sind)$`)
 
 // use says whether a sentence has a word.
 type use uint8

@@ -84,6 +84,14 @@ func (n *node) owner() *node {
 	return n.parent
 }
 
+// introduction returns the paragraph before a list, or nil.
+func (n *node) introduction() *node {
+	if n.kind != kindList || n.children[0].prev == nil || n.children[0].prev.kind != kindParagraph {
+		return nil
+	}
+	return n.children[0].prev
+}
+
 // builder collects the nodes of a text from its start to its end.
 type builder struct {
 	source string

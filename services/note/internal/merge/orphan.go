@@ -21,7 +21,7 @@ func separateOrphans(root *unit, at run) {
 	}
 	for _, n := range orphans {
 		if n.unit.isWrittenBy(saved) {
-			n.text = joined(mergeUnit(n.unit, at.forSuggestion()), lateOf)
+			n.text = mergeAtLatePlace(n.unit, at)
 		}
 		copyAdditions(n.unit.in[saved], n)
 	}
@@ -31,32 +31,55 @@ func separateOrphans(root *unit, at run) {
 	}
 }
 
+// mergeAtLatePlace returns a unit's text with the changes of both sides, and the late indentation.
+func mergeAtLatePlace(u *unit, at run) string {
+	moved := new(unit)
+	for s, n := range u.in {
+		moved.join(side(s), indentedCopy(n, indentChange(n, u.in[late])))
+	}
+	return joined(mergeUnit(moved, at.forSuggestion()), lateOf)
+}
+
 // copyAdditions gives a late node copies of the children that the saved side has added to it.
 func copyAdditions(from, to *node) {
-	indent := func(n *node) string {
-		if n.kind == kindList {
-			n = n.children[0]
-		}
-		return "\n" + indentOf(n.marker)
-	}
-	reindent, start := strings.NewReplacer(indent(from), indent(to)), to.start-1
+	change, start := indentChange(from, to), to.start-1
 	for _, child := range from.children {
 		if own := child.unit.in[late]; own != nil && own.parent == to {
 			start = own.start
 		} else if own == nil && child.unit.in[base] == nil {
-			addCopy(to, child, start, reindent)
+			addCopy(to, child, start, change)
 		}
 	}
 }
 
 // addCopy adds n and what is below it to a late node, behind that node's child at start.
-func addCopy(parent, n *node, start int, reindent *strings.Replacer) {
-	twin := *n
+func addCopy(parent, n *node, start int, change *strings.Replacer) {
+	twin := indentedCopy(n, change)
 	twin.parent, twin.children, twin.start = parent, nil, start
-	twin.marker, twin.text = reindent.Replace("\n" + n.marker)[1:], reindent.Replace(n.text)
-	new(unit).join(late, &twin)
-	parent.children = append(parent.children, &twin)
+	new(unit).join(late, twin)
+	parent.children = append(parent.children, twin)
 	for _, child := range n.children {
-		addCopy(&twin, child, start, reindent)
+		addCopy(twin, child, start, change)
 	}
+}
+
+// indentChange replaces one node's indentation by another's, behind each line break.
+func indentChange(from, to *node) *strings.Replacer {
+	indent := func(n *node) string {
+		if n.kind == kindList {
+			n = n.children[0]
+		}
+		return "\n" + indentOf(n.marker+n.text)
+	}
+	return strings.NewReplacer(indent(from), indent(to))
+}
+
+func indentedCopy(n *node, change *strings.Replacer) *node {
+	twin := *n
+	if n.kind == kindCode || n.kind == kindQuote || n.kind == kindLine { // the indentation is part of their text
+		twin.text = change.Replace("\n" + n.text)[1:]
+	} else {
+		twin.marker, twin.text = change.Replace("\n" + n.marker)[1:], change.Replace(n.text)
+	}
+	return &twin
 }

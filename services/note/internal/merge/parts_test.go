@@ -71,6 +71,11 @@ func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
 			"- [ ] Pay Mon\n- [ ] Call", "- [x] Pay Mon\n- [ ] Call", "- [ ] Pay\n- [ ] Call Mon",
 			"- [x] Pay\n- [ ] Call Mon",
 		},
+		{
+			"a new task with the same words",
+			"- [ ] Sign @Ann", "- [ ] Sign @Ben\n- [ ] Sign @Ann Mon", "- [x] Sign @Ann",
+			"- [ ] Sign @Ben\n- [x] Sign @Ann Mon",
+		},
 		{"two dates", "- [ ] Pay", "- [ ] Pay Mon", "- [x] Pay Tue", "- [x] Pay 📅 {2031-01-13→2031-01-14}"},
 		{
 			"a tick on changed words",

@@ -243,6 +243,11 @@ func TestValuesStayInTheirColumns(t *testing.T) {
 			"| Item | Price |\n| --- | --- |\n| Tea | 3 |{→ Count: 6 |}",
 		},
 		{
+			"a change in a replaced column",
+			"|a|b|\n|-|-|\n|x|1|", "|a|c|\n|-|-|\n|x|hall|", "|a|b|\n|-|-|\n|x|2|",
+			"|a|c|\n|-|-|\n|x|hall|{→ b: 2 |}",
+		},
+		{
 			"a new row and a new column",
 			"| Item | Price |\n| --- | --- |\n| Tea | 3 |",
 			"| Item | Count | Price |\n| --- | --- | --- |\n| Tea | 5 | 3 |",
@@ -329,7 +334,12 @@ func TestANewWordLikeAnAbbreviationDoesNotDoubleTheNextSentence(t *testing.T) {
 		{
 			"the next one goes on",
 			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come early. ok",
-			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come early. ok→ etc. Come early.}",
+			"Bring some ripe pears etc. Come early.", "Bring some ripe pears etc. Come early. ok",
+		},
+		{
+			"the saved side removes the doubt",
+			"It is on 12 June. Ben cooks.", "It is on 12 June at noon. Ben cooks.", "It is on 19 June. Ben cooks.",
+			"It is on {12 June at noon→19 June}. Ben cooks.",
 		},
 		{
 			"a title that also begins a sentence",
@@ -339,7 +349,7 @@ func TestANewWordLikeAnAbbreviationDoesNotDoubleTheNextSentence(t *testing.T) {
 		{
 			"the next one is changed",
 			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come at noon.",
-			"Bring some ripe pears etc. Come early.", "Bring some ripe pears{. Come at noon→ etc. Come early}.",
+			"Bring some ripe pears etc. Come early.", "Bring some ripe pears etc. Come at noon.",
 		},
 	})
 }

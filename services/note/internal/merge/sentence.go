@@ -43,8 +43,8 @@ const anyTime = "00:00"
 func parseSentences(text string) *node { return parseLabelled(text, nil, nil) }
 
 // sentenceParser returns a parseSentences that also divides before each line with a label that all
-// three texts have, and before each sentence of the base. Otherwise a new word that looks like an abbreviation would
-// join two sentences, and a change of the second one would double it.
+// three texts have, and before each sentence of any of them. Otherwise a word that looks like an abbreviation would
+// join two sentences in one text only, and a change of the second one would double it.
 func sentenceParser(t texts) parser {
 	common := labelsIn(t[base])
 	for _, s := range changed() {
@@ -52,8 +52,10 @@ func sentenceParser(t texts) parser {
 		maps.DeleteFunc(common, func(label string, _ bool) bool { return !own[label] })
 	}
 	known := map[string]bool{}
-	for _, sentence := range parseLabelled(t[base], common, nil).children {
-		known[plainText(sentence.text, nil)] = strings.Contains(sentence.text, " ") // one word may be an abbreviation
+	for _, text := range t {
+		for _, sentence := range parseLabelled(text, common, nil).children {
+			known[plainText(sentence.text, nil)] = strings.Contains(sentence.text, " ") // a word may be an abbreviation
+		}
 	}
 	return func(text string) *node { return parseLabelled(text, common, known) }
 }

@@ -42,6 +42,16 @@ func isAnotherRow(u *unit, s side) bool {
 	return u.in[s].replaced && unpadded(cellsOf(u.in[s].text)[0]) != unpadded(cellsOf(u.in[base].text)[0])
 }
 
+// mergeRow suggests the further cells that orphans has given the late row, and merges the others.
+func mergeRow(rows texts, hasOrphans bool, m *moves) []piece {
+	ours, last := fieldsOf(rows[late]), len(fieldsOf(rows[base]))-1
+	if !hasOrphans || len(ours) <= last+1 {
+		return mergeCells(rows, m)
+	}
+	rows[late] = strings.Join(ours[:last], "|") + "|"
+	return append(mergeCells(rows, m), piece{late: strings.Join(ours[last:], "|")})
+}
+
 // mergeCells merges a row cell by cell, if it has the same shape in all texts.
 func mergeCells(rows texts, m *moves) (all []piece) {
 	old, ours, theirs := fieldsOf(rows[base]), fieldsOf(rows[late]), fieldsOf(rows[saved])
@@ -138,7 +148,7 @@ func alignColumns(u *unit, at run) {
 // merged returns the rewritten table with the changes of both sides, so that accepting it only deletes columns.
 func (t table) merged(at run) string {
 	dedented := func(n *node) string { return strings.ReplaceAll(n.wholeText(), "\n"+n.marker, "\n") }
-	pieces := mergeParts(t.each(dedented), at.sectionless.parse, at.forSuggestion().deeper())
+	pieces := mergeParts(t.each(dedented), at.sections.parse, at.forSuggestion().deeper())
 	return strings.ReplaceAll(joined(pieces, lateOf), "\n", "\n"+t.in[late].marker)
 }
 

@@ -1,18 +1,18 @@
 package merge
 
-// sectionless has, for each text, the offsets of the headings that count as plain blocks. The late side has deleted
+// keptSections has, for each text, the offsets of the headings that count as plain blocks. The late side has deleted
 // them without their sections, and that is only suggested. The blocks below then have the same owner in all texts.
 // The late text has the offsets of the items that followed such a heading, and still begin a list.
-type sectionless map[string]map[int]bool
+type keptSections map[string]map[int]bool
 
-func (s sectionless) parse(text string) *node { return parseBlocks(text, s[text]) }
+func (s keptSections) parse(text string) *node { return parseBlocks(text, s[text]) }
 
 // addContested adds such headings of an arranged tree, and reports whether there was any.
-func (s sectionless) addContested(root *unit, t texts) (found bool) {
+func (s keptSections) addContested(root *unit, t texts) (found bool) {
 	var offsets [3][]int
 	for _, old := range root.in[base].all() {
 		if u := old.unit; old.level > 0 && u.presence == contested {
-			first, isKept := keptSection(u)
+			first, isKept := firstKept(u)
 			if !isKept {
 				continue
 			}
@@ -30,7 +30,7 @@ func (s sectionless) addContested(root *unit, t texts) (found bool) {
 	return len(offsets[base]) > 0
 }
 
-func (s sectionless) add(text string, offsets []int) {
+func (s keptSections) add(text string, offsets []int) {
 	known := s[text]
 	if known == nil {
 		known = map[int]bool{}
@@ -41,9 +41,9 @@ func (s sectionless) add(text string, offsets []int) {
 	}
 }
 
-// keptSection returns the first late node of what was below a heading. The section is kept if the heading is
+// firstKept returns the first late node of what was below a heading. The section is kept if the heading is
 // stranded, or if most of it is left, and nothing else would come below the heading with it.
-func keptSection(heading *unit) (first *node, isKept bool) {
+func firstKept(heading *unit) (first *node, isKept bool) {
 	kept, deleted := map[*node]bool{}, 0
 	for _, old := range heading.in[base].all() {
 		n := old.unit.in[late]
