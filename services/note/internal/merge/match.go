@@ -37,7 +37,7 @@ func match(root *unit, s side, changed *node) {
 	old, fresh := root.in[base].all(), changed.all()
 	m := matcher{s, sync.OnceValue(func() index { return indexOf(old, wordsIn) })}
 	m.pairUnique(old, fresh, textOf)
-	m.pairUnique(m.unpaired(old), m.unpaired(fresh), taskWords)
+	m.pairTasks(m.unpaired(old), m.unpaired(fresh))
 	m.inGaps(root, m.pairEqual)
 	m.pairByRareWords(m.unpaired(old), m.unpaired(fresh))
 	for _, n := range slices.Backward(m.unpaired(old)) {
@@ -90,6 +90,19 @@ func (m matcher) pairUnique(old, fresh []*node, keyOf func(*node) string) {
 	}
 }
 
+// pairTasks pairs tasks with the same words, unless each of them is in another node, too. That may be the task,
+// reworded.
+func (m matcher) pairTasks(old, fresh []*node) {
+	after := sync.OnceValue(func() index { return indexOf(fresh, wordsIn) })
+	m.pairUnique(old, fresh, func(n *node) string {
+		words := taskWords(n)
+		if !slices.ContainsFunc(wordsOf(words), func(word string) bool { return after()[word] != nil }) {
+			return ""
+		}
+		return words
+	})
+}
+
 // pairEqual compares whole subtrees, so that lists and repeated headings pair by their contents.
 func (m matcher) pairEqual(old, fresh []*node) {
 	for _, at := range edit.Matches(mapNodes(old, (*node).wholeText), mapNodes(fresh, (*node).wholeText)) {
@@ -108,18 +121,29 @@ func (m matcher) pairByRareWords(old, fresh []*node) {
 				votes = append(votes, after[word])
 			}
 		}
-		keeps := func(other *node, share float64) bool {
-			return other != nil && len(other.text) <= 4*len(n.text) && similarity(own, wordsIn(other)) >= share
-		}
 		best := mostFrequent(votes)
+		if best == nil || len(best.text) > 4*len(n.text) {
+			continue
+		}
 		// If most of a node has gone into another one, it is still what is left of it.
 		rest := mostFrequent(slices.DeleteFunc(votes, func(other *node) bool { return isMixed[other] }))
-		if rest != best && keeps(rest, keptInPlace) && commonWords(own, wordsIn(rest)) == len(wordsIn(rest)) {
+		if rest != nil && rest != best && isRestOf(rest, n) {
 			m.pair(n, rest)
-		} else if keeps(best, keptWhenMoved) {
+		} else if similarity(own, wordsIn(best)) >= keptWhenMoved {
 			m.pair(n, best)
 		}
 	}
+}
+
+// isRestOf reports whether a node has three words of an old one, and hardly any other. A heading is told by its
+// section instead.
+func isRestOf(n, old *node) bool {
+	if old.kind == kindHeading || len(n.text) > len(old.text) {
+		return false
+	}
+	words := wordsIn(n)
+	common := commonWords(words, wordsIn(old))
+	return common >= 3 && 4*common >= 3*len(words)
 }
 
 // mixed returns the nodes that have rare words of several old ones.

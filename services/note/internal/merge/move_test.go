@@ -240,6 +240,14 @@ func TestWhatIsMovedOutOfAConflictIsNotDoubled(t *testing.T) {
 				"Ann writes.{→ The final report is due in March.}",
 		},
 		{
+			"the larger part, with a change of the rest",
+			"It costs 500 EUR, and the final report is due in March.\n\nAnn writes.",
+			"It costs 600 EUR, and the final report is due in March.\n\nAnn writes.",
+			"It costs 550 EUR.\n\nAnn writes. The final report is due in March.",
+			"It costs {600 EUR, and the final report is due in March→550 EUR}.\n\n" +
+				"Ann writes.{→ The final report is due in March.}",
+		},
+		{
 			"into an empty cell",
 			"| a | b |\n| - | - |\n| Buy apples | |", "| a | b |\n| - | - |\n| Buy figs | |",
 			"| a | b |\n| - | - |\n| | Buy apples |", "| a | b |\n| - | - |\n| {Buy figs →}| {→Buy apples }|",

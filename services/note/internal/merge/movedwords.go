@@ -148,7 +148,7 @@ func possibleUnits(text string) []string {
 	if !strings.Contains(strings.TrimSpace(text), "\n") {
 		return sentencesOf(text)
 	}
-	all := mapNodes(parseLabelled(text, labelsIn(text), nil).children, textOf)
+	all := mapNodes(parseLabelled(text, labelsIn(text), boundaries{}).children, textOf)
 	if blocks := parseBlocks(text, nil).children; len(blocks) == 1 && blocks[0].kind == kindParagraph {
 		return all
 	}

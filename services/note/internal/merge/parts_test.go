@@ -76,6 +76,11 @@ func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
 			"- [ ] Sign @Ann", "- [ ] Sign @Ben\n- [ ] Sign @Ann Mon", "- [x] Sign @Ann",
 			"- [ ] Sign @Ben\n- [x] Sign @Ann Mon",
 		},
+		{
+			"a new task with the former words of another",
+			"- [ ] Sign it @Ann", "- [ ] Sign it today @Ann\n- [ ] Sign it @Ben", "- [x] Sign it @Ann",
+			"- {[ ] Sign it today→[x] Sign it} @Ann\n- [ ] Sign it @Ben",
+		},
 		{"two dates", "- [ ] Pay", "- [ ] Pay Mon", "- [x] Pay Tue", "- [x] Pay 📅 {2031-01-13→2031-01-14}"},
 		{
 			"a tick on changed words",

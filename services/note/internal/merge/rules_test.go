@@ -248,6 +248,10 @@ func TestValuesStayInTheirColumns(t *testing.T) {
 			"|a|c|\n|-|-|\n|x|hall|{→ b: 2 |}",
 		},
 		{
+			"the same without outer pipes",
+			"a|b\n-|-\nx|1", "a|c\n-|-\nx|hall", "a|b\n-|-\nx|2", "a|c\n-|-\nx|hall{→| b: 2 |}",
+		},
+		{
 			"a new row and a new column",
 			"| Item | Price |\n| --- | --- |\n| Tea | 3 |",
 			"| Item | Count | Price |\n| --- | --- | --- |\n| Tea | 5 | 3 |",
@@ -350,6 +354,31 @@ func TestANewWordLikeAnAbbreviationDoesNotDoubleTheNextSentence(t *testing.T) {
 			"the next one is changed",
 			"Bring some ripe pears. Come early.", "Bring some ripe pears. Come at noon.",
 			"Bring some ripe pears etc. Come early.", "Bring some ripe pears etc. Come at noon.",
+		},
+	})
+}
+
+func TestADoubtfulFullStopEndsASentenceInAllTextsOrInNone(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{
+			"a new title",
+			"Smith has approved it.", "Mrs. Smith has approved it.", "Smith has rejected it.",
+			"{Mrs. Smith has approved→Smith has rejected} it.",
+		},
+		{
+			"the late side deletes the first sentence",
+			"We meet in June. Tom cooks rice.", "We meet in June. Ben cooks rice.", "Tom cooks rice.",
+			"Ben cooks rice.",
+		},
+		{
+			"before a title",
+			"Fly to Bonn. Prof. Meyer signs it. Stay here.", "Fly to Bonn. Stay here.",
+			"Fly to Rome. Prof. Meyer signs it. Stay here.", "Fly to Rome. Stay here.",
+		},
+		{
+			"the saved side deletes it",
+			"The PIN is 471. Park in lot C.", "Park in lot C.", "The PIN is 471. Park in lot B.", "Park in lot B.",
 		},
 	})
 }

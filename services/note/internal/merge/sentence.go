@@ -1,7 +1,6 @@
 package merge
 
 import (
-	"maps"
 	"regexp"
 	"strings"
 	"unicode"
@@ -40,31 +39,7 @@ const anyTime = "00:00"
 
 // parseSentences divides a paragraph at Unicode's sentence boundaries, but only at those that are beyond doubt.
 // A line break counts as a space.
-func parseSentences(text string) *node { return parseLabelled(text, nil, nil) }
-
-// sentenceParser returns a parseSentences that also divides before each line with a label that all
-// three texts have, and before each sentence of any of them. Otherwise a word that looks like an abbreviation would
-// join two sentences in one text only, and a change of the second one would double it.
-func sentenceParser(t texts) parser {
-	common := labelsIn(t[base])
-	for _, s := range changed() {
-		own := labelsIn(t[s])
-		maps.DeleteFunc(common, func(label string, _ bool) bool { return !own[label] })
-	}
-	known := map[string]bool{}
-	for _, text := range t {
-		for _, sentence := range parseLabelled(text, common, nil).children {
-			known[plainText(sentence.text, nil)] = strings.Contains(sentence.text, " ") // a word may be an abbreviation
-		}
-	}
-	return func(text string) *node { return parseLabelled(text, common, known) }
-}
-
-func firstSegment(plain string) string {
-	segments := sentences.FromString(plain)
-	segments.Next()
-	return strings.TrimSpace(segments.Value())
-}
+func parseSentences(text string) *node { return parseLabelled(text, nil, boundaries{}) }
 
 func labelsIn(text string) map[string]bool {
 	labels, times := map[string]bool{}, 0
@@ -105,8 +80,8 @@ func plainText(text string, labels map[string]bool) string {
 	return string(plain)
 }
 
-// parseLabelled also divides before each of Unicode's segments that is a known sentence.
-func parseLabelled(text string, labels, known map[string]bool) *node {
+// parseLabelled also divides before the lines with these labels, and at the known boundaries.
+func parseLabelled(text string, labels map[string]bool, known boundaries) *node {
 	b := newBuilder(text)
 	plain := plainText(text, labels)
 	plain = footnoteAfterStop.ReplaceAllStringFunc(plain, func(s string) string {
@@ -121,7 +96,8 @@ func parseLabelled(text string, labels, known map[string]bool) *node {
 			spans = spans[1:]
 		}
 		inSpan := len(spans) > 0 && spans[0][0] < end
-		if end < len(text) && (inSpan || !isBoundary(plain[segments.Start():end], searched[end:], known)) {
+		segment, rest := plain[segments.Start():end], searched[end:]
+		if rest != "" && (inSpan || !endsSentence(segment, rest) && !known.has(plain[start:end], rest)) {
 			continue
 		}
 		if sentence := strings.TrimSpace(text[start:end]); sentence != "" {
@@ -148,10 +124,6 @@ func plainRune(r rune) rune {
 		return '"'
 	}
 	return r
-}
-
-func isBoundary(segment, rest string, known map[string]bool) bool {
-	return endsSentence(segment, rest) || len(known) > 0 && strings.HasSuffix(segment, " ") && known[firstSegment(rest)]
 }
 
 func endsSentence(segment, rest string) bool {

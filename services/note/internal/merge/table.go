@@ -49,7 +49,12 @@ func mergeRow(rows texts, hasOrphans bool, m *moves) []piece {
 		return mergeCells(rows, m)
 	}
 	rows[late] = strings.Join(ours[:last], "|") + "|"
-	return append(mergeCells(rows, m), piece{late: strings.Join(ours[last:], "|")})
+	further := strings.Join(ours[last:], "|")
+	if len(fieldsOf(rows[saved])) == last-1 { // it has no outer pipes
+		rows[base], rows[late] = strings.Join(cellsOf(rows[base]), "|"), strings.Join(cellsOf(rows[late]), "|")
+		further = "|" + further
+	}
+	return append(mergeCells(rows, m), piece{late: further})
 }
 
 // mergeCells merges a row cell by cell, if it has the same shape in all texts.
