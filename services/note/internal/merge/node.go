@@ -21,10 +21,12 @@ const (
 )
 
 func (k kind) isProse() bool { return k == kindHeading || k == kindItem || k == kindParagraph }
+func (k kind) hasText() bool { return k != kindRoot && k != kindList }
+
+// hasParts reports whether a text is merged by its sentences, lines or blocks.
 func (k kind) hasParts() bool {
 	return k == kindParagraph || k == kindItem || k == kindCode || k == kindQuote
 }
-func (k kind) hasText() bool { return k != kindRoot && k != kindList }
 
 // node is a part of one of the three texts. In the text, it is gap, marker and text, and then its children.
 type node struct {
@@ -74,6 +76,7 @@ func (n *node) wholeText() string {
 	return text.String()
 }
 
+// isSectionless reports whether a heading counts as a plain block; see keptSections.
 func (n *node) isSectionless() bool { return n.kind == kindHeading && n.level == 0 }
 
 // owner returns the heading, item or table that n belongs to, or the root.
