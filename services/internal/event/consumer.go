@@ -1,6 +1,7 @@
 package event
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -71,10 +72,19 @@ func progressOf(ctx context.Context, s jetstream.Stream, consumer string) (Progr
 		return Progress{}, fmt.Errorf("consumer %s: %w", consumer, err)
 	}
 	info := c.CachedInfo()
-	if info.NumPending == 0 && info.NumAckPending == 0 {
+	if info.NumPending > 0 || info.NumAckPending > 0 {
+		return Progress{Consumer: consumer, Processed: min(info.AckFloor.Stream, last)}, nil
+	}
+	// NATS counts pending messages late, as while it creates a consumer, so the stream decides.
+	subject := jetstream.WithGetMsgSubject(cmp.Or(info.Config.FilterSubject, anySubject))
+	next, err := s.GetMsg(ctx, info.Delivered.Stream+1, subject)
+	if errors.Is(err, jetstream.ErrMsgNotFound) {
 		return Progress{Consumer: consumer, Processed: last}, nil
 	}
-	return Progress{Consumer: consumer, Processed: min(info.AckFloor.Stream, last)}, nil
+	if err != nil {
+		return Progress{}, fmt.Errorf("next message of consumer %s: %w", consumer, err)
+	}
+	return Progress{Consumer: consumer, Processed: min(next.Sequence-1, last)}, nil
 }
 
 // AwaitConsumer returns when a durable consumer has acknowledged all that the stream has now.
