@@ -561,8 +561,15 @@ paths:
     post:
       operationId: acceptSuggestion
       summary: Make the edit that a thread suggests, and resolve the thread (editor)
-      description: A second request changes nothing. If the words have changed meanwhile, the answer is 409 `words-changed`.
-      parameters: [{ $ref: "#/components/parameters/ShowWithheld" }]
+      description: >-
+        The suggestions that its `moves` name are accepted with it. A second request changes nothing.
+        If the words have changed meanwhile, the answer is 409 `words-changed`.
+      parameters:
+        - $ref: "#/components/parameters/ShowWithheld"
+        - name: Remove-Moved
+          in: header
+          description: Allows that moved words leave the note. Otherwise 409 `removes-moved`.
+          schema: { type: boolean }
       responses:
         "200":
           description: The thread.
@@ -1758,10 +1765,18 @@ components:
         replaces: { type: string, description: "All of those words; empty if it suggests to insert." }
         outdated: { type: boolean, description: "The words have changed, so it cannot be accepted." }
         accepted: { type: boolean, description: "The edit was made. A suggestion that is resolved without it is rejected." }
+        moves: { type: array, items: { $ref: "#/components/schemas/MovedWords" } }
         comments: { type: array, items: { $ref: "#/components/schemas/Comment" } }
         createdAt: { type: string, format: date-time }
         resolvedAt: { type: string, format: date-time, description: Missing if the thread is open. }
         resolvedBy: { $ref: "common.yaml#/components/schemas/Who" }
+    MovedWords:
+      type: object
+      description: Words that a suggestion from a late change removes, although nobody has deleted them.
+      required: [words]
+      properties:
+        words: { type: string, description: At most 200 characters of them. }
+        threadId: { type: string, description: "The suggestion that puts them in their other place, if there is one." }
     ThreadList:
       type: object
       required: [items]

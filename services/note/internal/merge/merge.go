@@ -10,6 +10,8 @@
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
 //   - If a side has moved words into a conflict, or the late side out of one, the other half of that move is a
 //     conflict, too. No word that the late side has moved into a conflict leaves the result, except a filler.
+//   - If accepting some conflicts would take a word that both sides have kept out of the note, one of them has it
+//     as a Move: to a conflict that is not among them, or to nowhere.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
@@ -44,13 +46,14 @@ const (
 
 // Merge adds to savedText the change that turns baseText into lateText. It fails only if ctx ends.
 func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, error) {
-	t := texts{edit.PlainBreaks(baseText), edit.PlainBreaks(lateText), edit.PlainBreaks(savedText)}
-	if text, ok := t.agree(); ok {
-		return Result{Text: text}, nil
+	whole := texts{edit.PlainBreaks(baseText), edit.PlainBreaks(lateText), edit.PlainBreaks(savedText)}
+	if text, ok := whole.agree(); ok {
+		return resultOf([]piece{agreed(text)}, whole), nil
 	}
-	at := run{ctx: ctx, moves: newMoves(t), sections: keptSections{}}
+	at := run{ctx: ctx, moves: newMoves(whole), sections: keptSections{}}
 	var blocks [3]frontmatter.Block
-	for s, text := range t {
+	var t texts
+	for s, text := range whole {
 		blocks[s] = frontmatter.Find(text)
 		t[s] = text[len(blocks[s].Text):]
 	}
@@ -62,12 +65,7 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	if err := ctx.Err(); err != nil {
 		return Result{}, err
 	}
-	return resultOf(pieces), nil
-}
-
-// AsConflict returns a result that keeps savedText, and has all that differs in lateText as conflicts.
-func AsConflict(lateText, savedText string) Result {
-	return resultOf(conflict(texts{late: edit.PlainBreaks(lateText), saved: edit.PlainBreaks(savedText)}))
+	return resultOf(pieces, whole), nil
 }
 
 // run is what a part of a merge gets from the one around it.

@@ -14,6 +14,9 @@ const longConflict, maxConflict = 8000, 9000
 type Result struct {
 	Text      string
 	Conflicts []Conflict
+
+	accepted string // the text with the late side of all conflicts
+	from     texts
 }
 
 // Conflict is a part of the late change that is not in the text: Late in place of Saved, which is [From:To] of
@@ -21,6 +24,7 @@ type Result struct {
 type Conflict struct {
 	From, To    int
 	Saved, Late string
+	Moves       []Move
 }
 
 // piece is a part of the result, and what the late side has in its place. If they differ, it is a conflict.
@@ -35,6 +39,7 @@ func disputed(t texts) piece { return piece{text: t[saved], late: t[late], base:
 
 func conflict(t texts) []piece { return []piece{disputed(t)} }
 
+func baseOf(p piece) string  { return p.base }
 func savedOf(p piece) string { return p.text }
 func lateOf(p piece) string  { return p.late }
 
@@ -47,31 +52,36 @@ func joined(all []piece, of func(piece) string) string {
 	return text.String()
 }
 
-func resultOf(all []piece) (r Result) {
-	var text, theirs, ours strings.Builder
-	at := 0
-	for _, p := range all {
-		text.WriteString(p.text)
-		if p.text != p.late || p.text == "" {
-			theirs.WriteString(p.text)
-			ours.WriteString(p.late)
+// AsConflict returns a result that keeps the saved text. All that r changes or suggests is a conflict in it.
+func (r Result) AsConflict() Result {
+	return resultOf(conflict(texts{late: r.accepted, saved: r.from[saved]}), r.from)
+}
+
+// resultOf joins the pieces of the merge of some texts.
+func resultOf(all []piece, from texts) Result {
+	r := Result{Text: joined(all, savedOf), accepted: joined(all, lateOf), from: from}
+	var parts []texts
+	at, start := 0, 0
+	for end := range len(all) + 1 {
+		if end < len(all) && (all[end].text != all[end].late || all[end].text == "") {
 			continue
 		}
-		r.addConflict(at, theirs.String(), ours.String())
-		at += edit.Length(theirs.String()) + edit.Length(p.text)
-		theirs.Reset()
-		ours.Reset()
+		differing := all[start:end]
+		t := texts{joined(differing, baseOf), joined(differing, lateOf), joined(differing, savedOf)}
+		parts = append(parts, r.addConflicts(at, t)...)
+		start = min(end+1, len(all))
+		at += edit.Length(t[saved]) + edit.Length(joined(all[end:start], savedOf))
 	}
-	r.addConflict(at, theirs.String(), ours.String())
-	r.Text = text.String()
+	linkConflicts(r.Conflicts, parts, texts{from[base], from[late], r.Text})
 	return r
 }
 
-func (r *Result) addConflict(at int, savedText, lateText string) {
-	if savedText == lateText {
-		return
+// addConflicts adds one, or several if the texts are long. It returns the texts of each.
+func (r *Result) addConflicts(at int, t texts) (parts []texts) {
+	if t[saved] == t[late] {
+		return nil
 	}
-	theirs, ours := split(savedText), split(lateText)
+	theirs, ours := split(t[saved]), split(t[late])
 	for len(theirs) > 0 && len(ours) > 0 && theirs[0] == ours[0] {
 		at += edit.Length(theirs[0])
 		theirs, ours = theirs[1:], ours[1:]
@@ -87,8 +97,13 @@ func (r *Result) addConflict(at int, savedText, lateText string) {
 		c.To = at
 		if c.Saved != c.Late {
 			r.Conflicts = append(r.Conflicts, c)
+			parts = append(parts, texts{late: c.Late, saved: c.Saved})
 		}
 	}
+	if len(parts) == 1 {
+		return []texts{t}
+	}
+	return parts
 }
 
 // cutTokens returns as many tokens as one conflict takes, and the others. It prefers to cut before a line break.

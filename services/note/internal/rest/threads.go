@@ -78,7 +78,7 @@ func (a *API) AcceptSuggestion(ctx context.Context, r noterest.AcceptSuggestionR
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.Threads.Accept(ctx, actor, id, threadID)
+	t, err := a.Threads.Accept(ctx, actor, id, threadID, r.Params.RemoveMoved != nil && *r.Params.RemoveMoved)
 	if err != nil {
 		return nil, err
 	}
@@ -164,9 +164,20 @@ func threadJSON(t thread.Thread) noterest.Thread {
 	}
 	if s := t.Suggestion; s != nil {
 		answer.Replacement, answer.Replaces, answer.Accepted, answer.Outdated = &s.Replacement, &s.Words, &s.Accepted, &s.Outdated
+		if len(s.Moves) > 0 {
+			answer.Moves = new(each(s.Moves, moveJSON))
+		}
 	}
 	if t.ResolvedBy != "" {
 		answer.ResolvedBy = new(who(t.ResolvedBy, t.Names[t.ResolvedBy]))
+	}
+	return answer
+}
+
+func moveJSON(m thread.Move) noterest.MovedWords {
+	answer := noterest.MovedWords{Words: m.Words}
+	if m.To != "" {
+		answer.ThreadId = new(string(m.To))
 	}
 	return answer
 }

@@ -82,9 +82,8 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		for _, e := range late.Edits[done : len(late.Edits)-1] {
 			a.Includes = append(a.Includes, e.Key)
 		}
-		proposals := make([]thread.Proposal, len(merged.Conflicts))
+		proposals := proposalsFor(merged.Conflicts, func(i int) thread.ID { return conflictID(actor, key, i) })
 		for i, c := range merged.Conflicts {
-			proposals[i] = thread.Proposal{ID: conflictID(actor, key, i), From: c.From, To: c.To, Replacement: c.Late}
 			m.Conflicts = append(m.Conflicts, Conflict{proposals[i].ID, c.Saved, c.Late})
 		}
 		a.Also, err = thread.Threads{DB: s.DB}.SuggestNext(tx, actor, n, merged.Text, proposals)
@@ -92,6 +91,21 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 	})
 	m.Access = n
 	return m, err
+}
+
+func proposalsFor(conflicts []merge.Conflict, idOf func(index int) thread.ID) []thread.Proposal {
+	all := make([]thread.Proposal, len(conflicts))
+	for i, c := range conflicts {
+		all[i] = thread.Proposal{ID: idOf(i), From: c.From, To: c.To, Replacement: c.Late}
+		for _, m := range c.Moves {
+			move := thread.NewMove(m.Words)
+			if m.To != merge.Nowhere {
+				move.To = idOf(m.To)
+			}
+			all[i].Moves = append(all[i].Moves, move)
+		}
+	}
+	return all
 }
 
 // merge merges the edits after the first done ones, which lead to text, into the saved text.
@@ -102,7 +116,7 @@ func (l Late) merge(ctx context.Context, actor note.Actor, done int, text, saved
 	}
 	merged, err := merge.Merge(ctx, base, text, saved)
 	if err == nil && withheld.ShownUnseen(base, text, saved, merged.Text) {
-		merged = merge.AsConflict(merged.Text, saved)
+		merged = merged.AsConflict()
 	}
 	return merged, err
 }

@@ -2,21 +2,18 @@ package thread
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/edit"
-	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
-	"noteworks.dev/services/note/internal/typing"
 )
 
 // MaxSuggestion limits the words of a suggestion, and their replacement, in characters.
@@ -32,6 +29,8 @@ type Suggestion struct {
 	Context *merge.Context `json:"context,omitempty"`
 	// Below is the subtree to which its author's token was restricted. It brings no files from outside.
 	Below note.ID `json:"below,omitempty"`
+	// Moves are only in suggestions that come from a late change.
+	Moves []Move `json:"moves,omitempty"`
 	// Outdated means that somebody has changed the words.
 	Outdated bool `json:"-"`
 }
@@ -41,6 +40,7 @@ type Proposal struct {
 	ID                ID
 	From, To          int
 	Replacement, Body string
+	Moves             []Move
 }
 
 // ErrWordsChanged is the error for a change of words that somebody else has changed meanwhile.
@@ -124,7 +124,10 @@ func (s Threads) newSuggestions(actor note.Actor, text string, version int32, pr
 		}
 		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, p.Body)
 		threads[i].Quote = note.Beginning(words, maxQuote)
-		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Below: actor.Restrictions.Below}
+		threads[i].Suggestion = &Suggestion{
+			Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Moves: p.Moves,
+			Below: actor.Restrictions.Below,
+		}
 		if words == threads[i].Suggestion.Replacement {
 			return nil, errs.Invalid("nothing-to-change", "The replacement is the same as the current text.").WithField("replacement")
 		}
@@ -166,67 +169,6 @@ func (t *Thread) replacement(text string) (edit.Replacement, bool) {
 	return r, applies
 }
 
-// Accept makes the edit that a thread suggests, and resolves the thread. A second call changes nothing.
-func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, thread ID) (t Thread, err error) {
-	_, err = typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (_ *typing.Amendment, err error) {
-		if t, err = readOne(tx, &n.Note, thread); err != nil {
-			return nil, err
-		}
-		switch {
-		case t.Suggestion == nil:
-			return nil, errs.Conflict("not-a-suggestion", "This thread suggests no change.")
-		case t.Suggestion.Accepted:
-			return nil, nil
-		case !t.ResolvedAt.IsZero():
-			return nil, errs.Conflict("suggestion-rejected", "This suggestion was rejected. Reopen it first.")
-		case t.Suggestion.Outdated:
-			return nil, ErrWordsChanged()
-		}
-		first := t.Comments[0]
-		r, _ := t.replacement(n.Body) // it is not outdated
-		r = withoutEmptyBlock(edit.PlainBreaks(n.Body), r)
-		a := &typing.Amendment{
-			Change:         edit.Replacing(edit.Length(n.Body), r),
-			Key:            AcceptKey + string(t.ID),
-			Credit:         history.Credit{SuggestedBy: first.Author, SuggestedByAssistant: first.Assistant},
-			SuggestedBelow: t.Suggestion.Below,
-		}
-		if err := t.accepted(tx, n, r); err != nil {
-			return nil, err
-		}
-		t.ResolvedAt = s.DB.Now()
-		resolved, err := save(tx, actor.Workspace, n, slices.Clone(t.Comments), &t)
-		if err != nil {
-			return nil, err
-		}
-		resolved.Notices, err = t.outcome(tx, n.ID, notification.Accepted)
-		a.Also = resolved
-		return a, err
-	})
-	if err != nil {
-		return t, err
-	}
-	return t, notification.Notifications{DB: s.DB}.ReadThread(ctx, actor, id, string(thread))
-}
-
-// AcceptKey begins the key of an accepted suggestion's edit.
-const AcceptKey = "accept-"
-
-// withoutEmptyBlock extends a replacement that removes the last property to the whole front matter.
-func withoutEmptyBlock(text string, r edit.Replacement) edit.Replacement {
-	block := frontmatter.Find(text).Text
-	length := edit.Length(block)
-	if r.To > length {
-		return r
-	}
-	edited, err := edit.Replace(length, r.From, r.To, r.Text).Apply(block)
-	tidy := frontmatter.Tidy(text, edited)
-	if err != nil || tidy == edited {
-		return r
-	}
-	return edit.Replacement{Passage: edit.Passage{To: length, Words: block}, Text: tidy}
-}
-
 // outcome returns the notice for the author of a suggestion that has just been resolved, in place of an earlier one.
 func (t *Thread) outcome(tx *gorm.DB, in note.ID, is notification.Outcome) ([]notification.Notice, error) {
 	if err := notification.ForgetOutcome(tx, in, string(t.ID)); err != nil {
@@ -240,17 +182,6 @@ func (t *Thread) outcome(tx *gorm.DB, in note.ID, is notification.Outcome) ([]no
 		People:  map[note.PersonID]notification.Kind{first.Author: notification.KindReply},
 		Outcome: is,
 	}}, nil
-}
-
-// accepted gives the thread the new words, in the version that the viewer is about to make.
-func (t *Thread) accepted(tx *gorm.DB, n *note.Access, r edit.Replacement) error {
-	t.Revision++
-	t.Suggestion.Accepted, t.ResolvedBy, t.Names[n.Viewer] = true, n.Viewer, n.ViewerName
-	t.Anchor = &Anchor{Version: n.Version + 1, From: r.From, To: r.From + edit.Length(r.Text)}
-	return tx.Model(&row{NoteID: n.ID, ID: t.ID}).Updates(map[string]any{
-		"anchor_version": t.Anchor.Version, "anchor_from": t.Anchor.From, "anchor_to": t.Anchor.To,
-		"anchor_gone": false,
-	}).Error
 }
 
 func (a *Anchor) passage(words string) edit.Passage {

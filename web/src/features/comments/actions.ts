@@ -3,10 +3,12 @@ import { ref, shallowRef } from 'vue'
 import type { Thread } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import { apiErrorOf } from '@/ui/failure'
+import { askingOn } from '@/ui/question'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { withThread } from '@/data/cache/threads'
 import { askingBeforeShowing } from '../sharing/withheld'
+import { questionOfRemoval } from './moves'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
 
@@ -47,7 +49,10 @@ export function useThreadActions(noteId: () => string) {
   const accept = (thread: string, typed?: Promise<unknown>) =>
     change(async (api, note) => {
       await typed
-      return askingBeforeShowing((agrees) => api.acceptSuggestion(note, thread, agrees))
+      const question = () => questionOfRemoval(thread, client.getQueryData<Thread[]>(keys.threads(note)) ?? [])
+      return askingOn('removes-moved', question, (removeMoved) =>
+        askingBeforeShowing((showWithheld) => api.acceptSuggestion(note, thread, { removeMoved, showWithheld })),
+      )
     })
 
   const removeThread = (thread: string) =>

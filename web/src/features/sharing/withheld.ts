@@ -1,18 +1,13 @@
-import { shallowRef } from 'vue'
-import { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
+import { askingOn, type Question } from '@/ui/question'
 
-/** While it is set, `WithheldQuestion` asks the person, and calls it with their decision. */
-export const decide = shallowRef<(agrees: boolean) => void>()
+const question = (): Question => ({
+  title: t('editor.withheld.titleOfUnseen'),
+  body: t('editor.withheld.body'),
+  confirm: t('editor.withheld.confirm'),
+})
 
 /** Sends an edit. If it would show withheld text to visitors, it is sent again once the person agrees. */
-export async function askingBeforeShowing<T>(edit: (showWithheld?: true) => Promise<T>): Promise<T> {
-  try {
-    return await edit()
-  } catch (err) {
-    if (!(err instanceof ApiError) || err.code !== 'shows-withheld') throw err
-    decide.value?.(false)
-    const agrees = await new Promise<boolean>((resolve) => (decide.value = resolve))
-    if (!agrees) throw err
-    return edit(true)
-  }
+export function askingBeforeShowing<T>(edit: (showWithheld?: true) => Promise<T>): Promise<T> {
+  return askingOn('shows-withheld', question, edit)
 }

@@ -11,7 +11,7 @@ import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { useCurrentList } from '@/data/cache/currentList'
 import { useNewNote } from '@/features/actions/newNote'
 import { useBack } from '@/features/layout/back'
-import WithheldQuestion from '@/features/sharing/WithheldQuestion.vue'
+import QuestionDialog from '@/ui/QuestionDialog.vue'
 import GoneNote from './GoneNote.vue'
 import NotePane from './NotePane.vue'
 import { useOpenNote } from './openNote'
@@ -65,6 +65,6 @@ watchEffect(() => {
         <SkeletonLines :rows="4" />
       </div>
     </div>
-    <WithheldQuestion :key="id" />
+    <QuestionDialog :key="id" />
   </main>
 </template>

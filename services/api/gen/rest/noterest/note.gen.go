@@ -459,6 +459,15 @@ type MovePreview struct {
 	Public bool `json:"public"`
 }
 
+// MovedWords Words that a suggestion from a late change removes, although nobody has deleted them.
+type MovedWords struct {
+	// ThreadId The suggestion that puts them in their other place, if there is one.
+	ThreadId *string `json:"threadId,omitempty"`
+
+	// Words At most 200 characters of them.
+	Words string `json:"words"`
+}
+
 // NewAnchor A TextRange. That of a suggestion may be empty.
 type NewAnchor struct {
 	From    int   `json:"from"`
@@ -1036,10 +1045,11 @@ type Thread struct {
 	Accepted *bool `json:"accepted,omitempty"`
 
 	// Anchor Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone. So does a suggestion to insert at the very beginning.
-	Anchor    *TextRange `json:"anchor,omitempty"`
-	Comments  []Comment  `json:"comments"`
-	CreatedAt time.Time  `json:"createdAt"`
-	Id        string     `json:"id"`
+	Anchor    *TextRange    `json:"anchor,omitempty"`
+	Comments  []Comment     `json:"comments"`
+	CreatedAt time.Time     `json:"createdAt"`
+	Id        string        `json:"id"`
+	Moves     *[]MovedWords `json:"moves,omitempty"`
 
 	// Outdated The words have changed, so it cannot be accepted.
 	Outdated *bool `json:"outdated,omitempty"`
@@ -1426,6 +1436,9 @@ type ListSharesParams struct {
 type AcceptSuggestionParams struct {
 	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
+
+	// RemoveMoved Allows that moved words leave the note. Otherwise 409 `removes-moved`.
+	RemoveMoved *bool `json:"Remove-Moved,omitempty"`
 }
 
 // ListNotificationsParams defines parameters for ListNotifications.
@@ -3933,6 +3946,25 @@ func (siw *ServerInterfaceWrapper) AcceptSuggestion(c *gin.Context) {
 		}
 
 		params.ShowWithheld = &ShowWithheld
+
+	}
+
+	// ------------- Optional header parameter "Remove-Moved" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Remove-Moved")]; found {
+		var RemoveMoved bool
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Remove-Moved, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Remove-Moved", valueList[0], &RemoveMoved, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Remove-Moved: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.RemoveMoved = &RemoveMoved
 
 	}
 

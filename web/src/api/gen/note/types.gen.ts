@@ -954,6 +954,7 @@ export type Thread = {
      * The edit was made. A suggestion that is resolved without it is rejected.
      */
     accepted?: boolean;
+    moves?: Array<MovedWords>;
     comments: Array<Comment>;
     createdAt: string;
     /**
@@ -961,6 +962,20 @@ export type Thread = {
      */
     resolvedAt?: string;
     resolvedBy?: Who;
+};
+
+/**
+ * Words that a suggestion from a late change removes, although nobody has deleted them.
+ */
+export type MovedWords = {
+    /**
+     * At most 200 characters of them.
+     */
+    words: string;
+    /**
+     * The suggestion that puts them in their other place, if there is one.
+     */
+    threadId?: string;
 };
 
 export type ThreadList = {
@@ -2404,6 +2419,10 @@ export type AcceptSuggestionData = {
          * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
          */
         'Show-Withheld'?: boolean;
+        /**
+         * Allows that moved words leave the note. Otherwise 409 `removes-moved`.
+         */
+        'Remove-Moved'?: boolean;
     };
     path: {
         id: string;

@@ -1,0 +1,72 @@
+package server_test
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"noteworks.dev/services/api/gen/rest/noterest"
+)
+
+// movesPriya merges a late move into a line that has changed. It returns the paths of the move's halves.
+func (p *person) movesPriya() (n noterest.Note, removal, addition string) {
+	p.t.Helper()
+	n = p.writes("Rota", "Mon: Ann, Priya\r\nTue: Ben")
+	p.retypes(n.Id, "Ben", "Ben, Eva")
+	conflicts := p.merges(n.Id, lateChange(n, "Mon: Ann\nTue: Ben, Priya")).Conflicts
+	return n, threads(n.Id) + "/" + conflicts[0].ThreadId, threads(n.Id) + "/" + conflicts[1].ThreadId
+}
+
+func TestAcceptingTheRemovalOfMovedWordsPutsThemInTheirNewPlace(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n, removal, addition := ann.movesPriya()
+	before := ann.reads(n.Id)
+	got := read[noterest.Thread](ann.do("POST", removal+"/accept", nil).Want(http.StatusOK))
+	if m := (*got.Moves)[0]; m.Words != "Priya" || !strings.HasSuffix(addition, *m.ThreadId) {
+		t.Errorf("its move is %+v", m)
+	}
+	ann.do("POST", addition+"/accept", nil).Want(http.StatusOK)
+	if now := ann.reads(n.Id); now.Body != "Mon: Ann\r\nTue: Ben, Priya" || now.Version != before.Version+1 {
+		t.Errorf("the note is %+v", now)
+	}
+	all, words := ann.threadsOf(n)
+	slices.Sort(words)
+	if !*all[0].Accepted || !*all[1].Accepted || !slices.Equal(words, []string{"", "Priya"}) {
+		t.Errorf("the threads %+v are about %q", all, words)
+	}
+}
+
+func TestTheRemovalOfMovedWordsCanFollowTheirAddition(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n, removal, addition := ann.movesPriya()
+	for _, step := range [][2]string{{addition, "Mon: Ann, Priya"}, {removal, "Mon: Ann"}} {
+		ann.do("POST", step[0]+"/accept", nil).Want(http.StatusOK)
+		if text := ann.reads(n.Id).Body; text != step[1]+"\r\nTue: Ben, Priya" {
+			t.Errorf("the text is %q", text)
+		}
+	}
+}
+
+func TestMovedWordsThatNothingPutsBackAreRemovedOnlyIfThePersonAgrees(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	for name, endAddition := range map[string]func(id, path string){
+		"rejected": func(_, path string) { ann.do("PATCH", path, map[string]any{"resolved": true}).Want(http.StatusOK) },
+		"deleted":  func(_, path string) { ann.do("DELETE", path, nil).Want(http.StatusNoContent) },
+		"outdated": func(id, _ string) { ann.retypes(id, "Eva", "Zoe") },
+	} {
+		n, removal, addition := ann.movesPriya()
+		endAddition(n.Id, addition)
+		ann.do("POST", removal+"/accept", nil).Problem(http.StatusConflict, "removes-moved")
+		if text := ann.reads(n.Id).Body; !strings.Contains(text, "Priya") {
+			t.Errorf("%s: the text is %q", name, text)
+		}
+		ann.do("POST", removal+"/accept", nil, header{"Remove-Moved", "true"}).Want(http.StatusOK)
+		if text := ann.reads(n.Id).Body; strings.Contains(text, "Priya") {
+			t.Errorf("%s: after agreeing, the text is %q", name, text)
+		}
+	}
+}
