@@ -90,19 +90,6 @@ func (m matcher) pairUnique(old, fresh []*node, keyOf func(*node) string) {
 	}
 }
 
-// pairTasks pairs tasks with the same words, unless each of them is in another node, too. That may be the task,
-// reworded.
-func (m matcher) pairTasks(old, fresh []*node) {
-	after := sync.OnceValue(func() index { return indexOf(fresh, wordsIn) })
-	m.pairUnique(old, fresh, func(n *node) string {
-		words := taskWords(n)
-		if !slices.ContainsFunc(wordsOf(words), func(word string) bool { return after()[word] != nil }) {
-			return ""
-		}
-		return words
-	})
-}
-
 // pairEqual compares whole subtrees, so that lists and repeated headings pair by their contents.
 func (m matcher) pairEqual(old, fresh []*node) {
 	for _, at := range edit.Matches(mapNodes(old, (*node).wholeText), mapNodes(fresh, (*node).wholeText)) {
@@ -127,9 +114,12 @@ func (m matcher) pairByRareWords(old, fresh []*node) {
 		}
 		// If most of a node has gone into another one, it is still what is left of it.
 		rest := mostFrequent(slices.DeleteFunc(votes, func(other *node) bool { return isMixed[other] }))
-		if rest != nil && rest != best && isRestOf(rest, n) {
+		isDivided := rest != nil && rest != best
+		switch {
+		case isDivided && n.kind == kindHeading && rest.kind == kindHeading: // its section tells which it is
+		case isDivided && isRestOf(rest, n):
 			m.pair(n, rest)
-		} else if similarity(own, wordsIn(best)) >= keptWhenMoved {
+		case similarity(own, wordsIn(best)) >= keptWhenMoved:
 			m.pair(n, best)
 		}
 	}

@@ -81,6 +81,11 @@ func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
 			"- [ ] Sign it @Ann", "- [ ] Sign it today @Ann\n- [ ] Sign it @Ben", "- [x] Sign it @Ann",
 			"- {[ ] Sign it today→[x] Sign it} @Ann\n- [ ] Sign it @Ben",
 		},
+		{
+			"reworded tasks that swap their people and dates",
+			"- [ ] Pay rent @Ann Mon\n- [ ] Call @Ben Tue", "- [ ] Pay rent now @Ben Tue\n- [ ] Call him soon @Ann Mon",
+			"- [ ] Call @Ben Tue", "{- [ ] Pay rent now @Ben Tue\n→}- [ ] Call him soon @Ann Mon",
+		},
 		{"two dates", "- [ ] Pay", "- [ ] Pay Mon", "- [x] Pay Tue", "- [x] Pay 📅 {2031-01-13→2031-01-14}"},
 		{
 			"a tick on changed words",

@@ -31,3 +31,21 @@ func TestTheSuggestedDeletionOfAHeadingSparesWhatTheLateSideHasKept(t *testing.T
 		{"with more behind it", note, note + "\n\nOr later.", "Pay now.", "{## Title\n\n→}Pay now.\n\nOr later."},
 	})
 }
+
+func TestAHeadingKeepsItsSectionIfMostOfItsWordsGoToAnother(t *testing.T) {
+	t.Parallel()
+	const old, divided = "# Budget and plan for next year\n\n", "# Budget\n\n"
+	const team, joined = "\n\n# Team\n\nAnn leads.", "\n\n# Team and plan for next year\n\nAnn leads."
+	requireMerges(t, []example{
+		{
+			"a paragraph",
+			old + "Go." + team, old + "Go.\n\nPay." + team,
+			divided + "Go." + joined, divided + "Go.\n\nPay." + joined,
+		},
+		{
+			"a list",
+			old + "- go" + team, divided + "- go" + joined,
+			old + "- go\n- pay" + team, divided + "- go\n- pay" + joined,
+		},
+	})
+}

@@ -55,15 +55,6 @@ func parseTask(text string) (t task, ok bool) {
 	return t, true
 }
 
-// taskWords returns a task without its box, date and assignees, which often go from one task to another.
-func taskWords(n *node) string {
-	if n.kind != kindItem || !leadingBox.MatchString(n.text) {
-		return ""
-	}
-	t, _ := parseTask(n.text)
-	return t.words
-}
-
 func mentionsIn(text string) (all []string) {
 	for _, found := range link.FindAllStringSubmatch(text, -1) {
 		if markdown.TargetOf(found[1]).Kind == markdown.Person {
