@@ -70,3 +70,39 @@ it('the notice counts the conflicts that are still open', async () => {
   await notice.getByRole('button', { name: 'Use mine' }).first().click()
   await eventually(async () => expect(await notice.innerText()).toContain('1 of your changes conflicts'))
 })
+
+async function movedIntoConflict(): Promise<{ ann: Person; ben: Person }> {
+  const { ann, ben } = await sharedNote('Mon: Al, Priya\nTue: Bo')
+  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection/)
+  await ann.page.context().setOffline(true)
+  await replaces(ann, 'Al, Priya', 'Al')
+  await replaces(ann, 'Bo', 'Bo, Priya')
+  await ann.sees('On this device, not sent yet')
+  await replaces(ben, 'Bo', 'Bo, Eva')
+  await ben.sees('Saved')
+  await ann.page.context().setOffline(false)
+  await ann.page.locator('[data-test=conflict] [data-test=other-halves]').getByText('Eva').waitFor()
+  return { ann, ben }
+}
+
+it('"Use mine" on the removal of moved words says that it also puts them in their new place', async () => {
+  const { ann, ben } = await movedIntoConflict()
+  await ann.screenshot('other-halves')
+  await ann.page.getByRole('button', { name: 'Use mine' }).first().click()
+  await shows(ben, 'Mon: Al\nTue: Bo, Priya')
+  await ann.page.locator('[data-test=conflict]').waitFor({ state: 'detached' })
+})
+
+it('"Use mine" asks before it removes moved words whose new place has changed', async () => {
+  const { ann, ben } = await movedIntoConflict()
+  ann.mayComplain(/409/)
+  await ben.page.keyboard.press('ControlOrMeta+End')
+  await ben.types('n')
+  await shows(ann, 'Mon: Al, Priya\nTue: Bo, Evan')
+  await ann.page.getByRole('button', { name: 'Use mine' }).first().click()
+  const question = ann.page.getByRole('dialog', { name: 'Remove moved words?' })
+  await question.getByText('Somebody has moved “Priya”').waitFor()
+  await ann.screenshot('removes-moved')
+  await question.getByRole('button', { name: 'Accept and remove' }).click()
+  await shows(ben, 'Mon: Al\nTue: Bo, Evan')
+})

@@ -11,7 +11,11 @@ export interface Question {
 export const asked = shallowRef<Question & { decide: (agrees: boolean) => void }>()
 
 /** Sends a request. If it is refused with a code, it is sent again once the person agrees. */
-export async function askingOn<T>(code: string, question: () => Question, request: (agrees?: true) => Promise<T>): Promise<T> {
+export async function askingOn<T>(
+  code: string,
+  question: () => Question,
+  request: (agrees?: true) => Promise<T>,
+): Promise<T> {
   try {
     return await request()
   } catch (err) {

@@ -1,6 +1,7 @@
 package thread
 
 import (
+	"slices"
 	"strings"
 
 	"gorm.io/gorm"
@@ -17,15 +18,19 @@ type Move struct {
 	To ID `json:"to,omitempty"`
 }
 
-// NewMove returns a move of words to nowhere.
+// NewMove returns a move of words to nowhere. It names the paths of links only if there is nothing else.
 func NewMove(words []string) Move {
+	isPath := func(word string) bool { return strings.HasPrefix(word, "/") }
+	if readable := slices.DeleteFunc(slices.Clone(words), isPath); len(readable) > 0 {
+		words = readable
+	}
 	return Move{Words: note.Beginning(strings.Join(words, " "), maxQuote)}
 }
 
 func errRemovesMoved(words []string) error {
 	return errs.Conflict("removes-moved",
 		"Accepting removes words that somebody has only moved, and no open suggestion puts them back: %q. "+
-			"A request to the API can have the header Remove-Moved: true.", NewMove(words).Words)
+			"A request to the API can have the header Remove-Moved: true.", note.Beginning(strings.Join(words, " … "), maxQuote))
 }
 
 // withOtherHalves returns t, the suggestions that complete its moves, those that complete theirs, and so on. removed

@@ -14,7 +14,12 @@ const halves = computed(() => otherHalves(props.thread, data.value ?? []).halves
 <template>
   <div v-if="halves.length" class="flex flex-col gap-1 border-s-2 border-line ps-2" data-test="other-halves">
     <p class="text-s text-muted">{{ $t('suggestions.moved.halves', halves.length) }}</p>
-    <SuggestedWords v-for="{ id, replaces, replacement } in halves.slice(0, maxShown)" :key="id" :replaces="replaces" :replacement="replacement" />
+    <SuggestedWords
+      v-for="{ id, replaces, replacement } in halves.slice(0, maxShown)"
+      :key="id"
+      :replaces="replaces"
+      :replacement="replacement"
+    />
     <p v-if="halves.length > maxShown" class="text-s text-muted" aria-hidden="true">…</p>
   </div>
 </template>

@@ -23,5 +23,9 @@ export function questionOfRemoval(id: string, threads: readonly Thread[]): Quest
   const { removed } = otherHalves(id, threads)
   const moved = threads.find((thread) => thread.id === id)?.moves?.map(({ words }) => words) ?? []
   const words = (removed.length ? removed : moved).slice(0, 3).join(' … ')
-  return { title: t('suggestions.moved.title'), body: t('suggestions.moved.body', { words }), confirm: t('suggestions.moved.confirm') }
+  return {
+    title: t('suggestions.moved.title'),
+    body: t('suggestions.moved.body', { words }),
+    confirm: t('suggestions.moved.confirm'),
+  }
 }
