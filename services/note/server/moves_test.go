@@ -53,8 +53,9 @@ func TestTheRemovalOfMovedWordsCanFollowTheirAddition(t *testing.T) {
 func TestMovedWordsThatNothingPutsBackAreRemovedOnlyIfThePersonAgrees(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
+	rejected := map[string]any{"resolved": true}
 	for name, endAddition := range map[string]func(id, path string){
-		"rejected": func(_, path string) { ann.do("PATCH", path, map[string]any{"resolved": true}).Want(http.StatusOK) },
+		"rejected": func(_, path string) { ann.do("PATCH", path, rejected).Want(http.StatusOK) },
 		"deleted":  func(_, path string) { ann.do("DELETE", path, nil).Want(http.StatusNoContent) },
 		"outdated": func(id, _ string) { ann.retypes(id, "Eva", "Zoe") },
 	} {

@@ -165,10 +165,10 @@ export function notesApi(send: Send) {
       send<Thread>(`${at(id)}/threads`, { method: 'POST', body: thread }),
     resolveThread: (id: string, thread: string, resolved: boolean) =>
       send<Thread>(`${at(id)}/threads/${thread}`, { method: 'PATCH', body: { resolved } }),
-    acceptSuggestion: (id: string, thread: string, { removeMoved, showWithheld }: { removeMoved?: true; showWithheld?: true }) =>
+    acceptSuggestion: (id: string, thread: string, agreed: { removeMoved?: true; showWithheld?: true }) =>
       send<Thread>(`${at(id)}/threads/${thread}/accept`, {
         method: 'POST',
-        headers: { ...agreement(showWithheld), ...(removeMoved && { 'Remove-Moved': 'true' }) },
+        headers: { ...agreement(agreed.showWithheld), ...(agreed.removeMoved && { 'Remove-Moved': 'true' }) },
       }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
     reply: (id: string, thread: string, comment: { id: string; body: string }) =>

@@ -28,9 +28,10 @@ func NewMove(words []string) Move {
 }
 
 func errRemovesMoved(words []string) error {
+	named := note.Beginning(strings.Join(words, " … "), maxQuote)
 	return errs.Conflict("removes-moved",
 		"Accepting removes words that somebody has only moved, and no open suggestion puts them back: %q. "+
-			"A request to the API can have the header Remove-Moved: true.", note.Beginning(strings.Join(words, " … "), maxQuote))
+			"A request to the API can have the header Remove-Moved: true.", named)
 }
 
 // withOtherHalves returns t, the suggestions that complete its moves, those that complete theirs, and so on. removed

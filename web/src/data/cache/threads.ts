@@ -4,7 +4,7 @@ import type { Thread } from '@/api/gen/note'
 /** The thread of an event; undefined if it was too large. Events omit empty values. */
 export function threadOf({ threadId = '', revision = 0, thread }: LiveData['note.v1.ThreadChanged']): Thread | undefined {
   if (!thread) return undefined
-  const { quote = '', anchor, comments = [], createdAt = '', resolvedAt, resolvedBy = '', resolvedByName = '', replacement, replaces = '', outdated = false, accepted = false, moves } = thread
+  const { quote = '', anchor, comments = [], createdAt = '', resolvedAt, resolvedBy = '', resolvedByName = '', replacement, replaces = '', outdated = false, accepted = false } = thread
   return {
     id: threadId,
     revision,
@@ -12,7 +12,7 @@ export function threadOf({ threadId = '', revision = 0, thread }: LiveData['note
     createdAt,
     ...(anchor ? { anchor: { version: anchor.version ?? 0, from: anchor.from ?? 0, to: anchor.to ?? 0 } } : {}),
     ...(replacement === undefined ? {} : { replacement, replaces, outdated, accepted }),
-    ...(moves ? { moves: moves.map(({ words = '', threadId }) => ({ words, threadId })) } : {}),
+    ...(thread.moves ? { moves: thread.moves.map(({ words = '', threadId }) => ({ words, threadId })) } : {}),
     ...(resolvedAt ? { resolvedAt, resolvedBy: { id: resolvedBy, name: resolvedByName } } : {}),
     comments: comments.map(({ id = '', authorId = '', authorName = '', guest, assistant, body = '', createdAt = '', editedAt, reactions = [] }) => ({
       id,
