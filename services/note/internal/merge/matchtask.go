@@ -29,7 +29,8 @@ func (m matcher) pairTasks(old, fresh []*node) {
 	}
 }
 
-// pairReworded pairs a task whose rare words are all from one old task, if it has kept most of that one.
+// pairReworded pairs a task whose rare words are all from one old task, if it has kept most of that one, and has
+// not more than doubled. A new task may begin with the words of a short one.
 func (m matcher) pairReworded(n *node, words map[*node]string, after index) {
 	var old *node
 	own := wordsOf(words[n])
@@ -43,7 +44,7 @@ func (m matcher) pairReworded(n *node, words map[*node]string, after index) {
 		}
 	}
 	before := wordsOf(words[old])
-	if len(before) > 0 && commonWords(before, own) == len(before) || similarity(before, own) > keptWhenMoved {
+	if similarity(before, own) >= keptWhenMoved && commonWords(before, own) > len(before)/2 {
 		m.pair(old, n)
 	}
 }

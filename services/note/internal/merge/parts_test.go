@@ -83,8 +83,13 @@ func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
 		},
 		{
 			"reworded tasks that swap their people and dates",
-			"- [ ] Pay rent @Ann Mon\n- [ ] Call @Ben Tue", "- [ ] Pay rent now @Ben Tue\n- [ ] Call him soon @Ann Mon",
-			"- [ ] Call @Ben Tue", "{- [ ] Pay rent now @Ben Tue\n→}- [ ] Call him soon @Ann Mon",
+			"- [ ] Pay rent @Ann Mon\n- [ ] Call @Ben Tue", "- [ ] Pay rent now @Ben Tue\n- [ ] Call soon @Ann Mon",
+			"- [ ] Call @Ben Tue", "{- [ ] Pay rent now @Ben Tue\n→}- [ ] Call soon @Ann Mon",
+		},
+		{
+			"a new task that begins like a deleted one",
+			"- [ ] Pay\n- [ ] Go", "- [ ] Go\n- [ ] Pay rise: ask for one", "- [x] Pay\n- [ ] Go",
+			"{→- [x] Pay\n}- [ ] Go\n- [ ] Pay rise: ask for one",
 		},
 		{"two dates", "- [ ] Pay", "- [ ] Pay Mon", "- [x] Pay Tue", "- [x] Pay 📅 {2031-01-13→2031-01-14}"},
 		{
