@@ -562,13 +562,13 @@ paths:
       operationId: acceptSuggestion
       summary: Make the edit that a thread suggests, and resolve the thread (editor)
       description: >-
-        The suggestions that its `moves` name are accepted with it. A second request changes nothing.
+        Its `companions` are accepted with it. A second request changes nothing.
         If the words have changed meanwhile, the answer is 409 `words-changed`.
       parameters:
         - $ref: "#/components/parameters/ShowWithheld"
         - name: Remove-Moved
           in: header
-          description: Allows that moved words leave the note. Otherwise 409 `removes-moved`.
+          description: Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
           schema: { type: boolean }
       responses:
         "200":
@@ -1765,18 +1765,14 @@ components:
         replaces: { type: string, description: "All of those words; empty if it suggests to insert." }
         outdated: { type: boolean, description: "The words have changed, so it cannot be accepted." }
         accepted: { type: boolean, description: "The edit was made. A suggestion that is resolved without it is rejected." }
-        moves: { type: array, items: { $ref: "#/components/schemas/MovedWords" } }
+        companions:
+          type: array
+          items: { type: string }
+          description: The ids of the suggestions that are accepted with it if they are open, as are their companions.
         comments: { type: array, items: { $ref: "#/components/schemas/Comment" } }
         createdAt: { type: string, format: date-time }
         resolvedAt: { type: string, format: date-time, description: Missing if the thread is open. }
         resolvedBy: { $ref: "common.yaml#/components/schemas/Who" }
-    MovedWords:
-      type: object
-      description: Words that a suggestion from a late change removes, although nobody has deleted them.
-      required: [words]
-      properties:
-        words: { type: string, description: At most 200 characters of them. }
-        threadId: { type: string, description: "The suggestion that puts them in their other place, if there is one." }
     ThreadList:
       type: object
       required: [items]

@@ -1,6 +1,8 @@
 package server_test
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strings"
@@ -24,8 +26,8 @@ func TestAcceptingTheRemovalOfMovedWordsPutsThemInTheirNewPlace(t *testing.T) {
 	n, removal, addition := ann.movesPriya()
 	before := ann.reads(n.Id)
 	got := read[noterest.Thread](ann.do("POST", removal+"/accept", nil).Want(http.StatusOK))
-	if m := (*got.Moves)[0]; m.Words != "Priya" || !strings.HasSuffix(addition, *m.ThreadId) {
-		t.Errorf("its move is %+v", m)
+	if all := *got.Companions; len(all) != 1 || !strings.HasSuffix(addition, all[0]) {
+		t.Errorf("its companions are %q", all)
 	}
 	ann.do("POST", addition+"/accept", nil).Want(http.StatusOK)
 	if now := ann.reads(n.Id); now.Body != "Mon: Ann\r\nTue: Ben, Priya" || now.Version != before.Version+1 {
@@ -58,16 +60,50 @@ func TestMovedWordsThatNothingPutsBackAreRemovedOnlyIfThePersonAgrees(t *testing
 		"rejected": func(_, path string) { ann.do("PATCH", path, rejected).Want(http.StatusOK) },
 		"deleted":  func(_, path string) { ann.do("DELETE", path, nil).Want(http.StatusNoContent) },
 		"outdated": func(id, _ string) { ann.retypes(id, "Eva", "Zoe") },
+		"undone": func(id, path string) {
+			ann.do("POST", path+"/accept", nil).Want(http.StatusOK)
+			ann.retypes(id, "Ben, Priya", "Ben")
+		},
 	} {
 		n, removal, addition := ann.movesPriya()
 		endAddition(n.Id, addition)
-		ann.do("POST", removal+"/accept", nil).Problem(http.StatusConflict, "removes-moved")
-		if text := ann.reads(n.Id).Body; !strings.Contains(text, "Priya") {
-			t.Errorf("%s: the text is %q", name, text)
+		refusal := ann.do("POST", removal+"/accept", nil)
+		refusal.Problem(http.StatusConflict, "removes-moved")
+		text := ann.reads(n.Id).Body
+		if !strings.Contains(text, "Priya") || !strings.Contains(string(refusal.Body), `"moved":["Priya"]`) {
+			t.Errorf("%s: the text is %q after %s", name, text, refusal.Body)
 		}
 		ann.do("POST", removal+"/accept", nil, header{"Remove-Moved", "true"}).Want(http.StatusOK)
 		if text := ann.reads(n.Id).Body; strings.Contains(text, "Priya") {
 			t.Errorf("%s: after agreeing, the text is %q", name, text)
 		}
+	}
+}
+
+func TestMovedWordsThatSomebodyHasTypedInTheirNewPlaceNeedNoAgreement(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n, removal, addition := ann.movesPriya()
+	ann.do("DELETE", addition, nil).Want(http.StatusNoContent)
+	ann.retypes(n.Id, "Eva", "Eva, Priya")
+	ann.do("POST", removal+"/accept", nil).Want(http.StatusOK)
+	if text := ann.reads(n.Id).Body; text != "Mon: Ann\r\nTue: Ben, Eva, Priya" {
+		t.Errorf("the text is %q", text)
+	}
+}
+
+func TestThePartsOfALongConflictAreAcceptedAllOrNone(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n, long := ann.writes("Rota", "Tue: Ben"), fmt.Sprint("Tue: ", rand.Perm(8000))
+	ann.retypes(n.Id, "Ben", "Eva")
+	parts := ann.merges(n.Id, lateChange(n, long)).Conflicts
+	second, third := threads(n.Id)+"/"+parts[1].ThreadId, threads(n.Id)+"/"+parts[2].ThreadId
+	ann.do("PATCH", second, map[string]any{"resolved": true}).Want(http.StatusOK)
+	ann.do("POST", third+"/accept", nil).Problem(http.StatusConflict, "part-missing")
+	ann.do("PATCH", second, map[string]any{"resolved": false}).Want(http.StatusOK)
+	ann.do("POST", third+"/accept", nil).Want(http.StatusOK)
+	if text := ann.reads(n.Id).Body; text != long {
+		t.Errorf("the text has %d of %d bytes, or another order", len(text), len(long))
 	}
 }

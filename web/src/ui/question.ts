@@ -10,19 +10,23 @@ export interface Question {
 /** While it is set, `QuestionDialog` asks the person, and calls `decide` with their decision. */
 export const asked = shallowRef<Question & { decide: (agrees: boolean) => void }>()
 
-/** Sends a request. If it is refused with a code, it is sent again once the person agrees. */
+function ask(question: Question): Promise<boolean> {
+  asked.value?.decide(false)
+  return new Promise((decide) => (asked.value = { ...question, decide }))
+}
+
+/** Sends a request. If it is refused with a code, it is sent again once the person agrees, or there is no question. */
 export async function askingOn<T>(
   code: string,
-  question: () => Question,
+  question: (refusal: ApiError) => Question | undefined,
   request: (agrees?: true) => Promise<T>,
 ): Promise<T> {
   try {
     return await request()
   } catch (err) {
     if (!(err instanceof ApiError) || err.code !== code) throw err
-    asked.value?.decide(false)
-    const agrees = await new Promise<boolean>((decide) => (asked.value = { ...question(), decide }))
-    if (!agrees) throw err
+    const needed = question(err)
+    if (needed && !(await ask(needed))) throw err
     return request(true)
   }
 }

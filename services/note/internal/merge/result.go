@@ -24,7 +24,10 @@ type Result struct {
 type Conflict struct {
 	From, To    int
 	Saved, Late string
-	Moves       []Move
+	// Next is the index of the next part of a divided conflict. The last or only part has that of the first.
+	Next int
+	// Moves are in the first part.
+	Moves []Move
 }
 
 // piece is a part of the result, and what the late side has in its place. If they differ, it is a conflict.
@@ -60,7 +63,8 @@ func (r Result) AsConflict() Result {
 // resultOf joins the pieces of the merge of some texts.
 func resultOf(all []piece, from texts) Result {
 	r := Result{Text: joined(all, savedOf), accepted: joined(all, lateOf), from: from}
-	var parts []texts
+	var conflicts []texts
+	var firstParts []int
 	at, start := 0, 0
 	for end := range len(all) + 1 {
 		if end < len(all) && (all[end].text != all[end].late || all[end].text == "") {
@@ -68,19 +72,27 @@ func resultOf(all []piece, from texts) Result {
 		}
 		differing := all[start:end]
 		t := texts{joined(differing, baseOf), joined(differing, lateOf), joined(differing, savedOf)}
-		parts = append(parts, r.addConflicts(at, t)...)
+		if t[saved] != t[late] {
+			conflicts, firstParts = append(conflicts, t), append(firstParts, len(r.Conflicts))
+			r.addParts(at, t)
+		}
 		start = min(end+1, len(all))
 		at += edit.Length(t[saved]) + edit.Length(joined(all[end:start], savedOf))
 	}
-	linkConflicts(r.Conflicts, parts, texts{from[base], from[late], r.Text})
+	l := newLinker(conflicts, texts{from[base], from[late], r.Text})
+	for i, first := range firstParts {
+		for _, m := range l.movesOf(i, conflicts[i][saved]) {
+			if m.Half != Nowhere {
+				m.Half = firstParts[m.Half]
+			}
+			r.Conflicts[first].Moves = append(r.Conflicts[first].Moves, m)
+		}
+	}
 	return r
 }
 
-// addConflicts adds one, or several if the texts are long. It returns the texts of each.
-func (r *Result) addConflicts(at int, t texts) (parts []texts) {
-	if t[saved] == t[late] {
-		return nil
-	}
+// addParts adds the conflict of texts that differ, in several parts if they are long.
+func (r *Result) addParts(at int, t texts) {
 	theirs, ours := split(t[saved]), split(t[late])
 	for len(theirs) > 0 && len(ours) > 0 && theirs[0] == ours[0] {
 		at += edit.Length(theirs[0])
@@ -89,21 +101,18 @@ func (r *Result) addConflicts(at int, t texts) (parts []texts) {
 	for len(theirs) > 0 && len(ours) > 0 && theirs[len(theirs)-1] == ours[len(ours)-1] {
 		theirs, ours = theirs[:len(theirs)-1], ours[:len(ours)-1]
 	}
+	first := len(r.Conflicts)
 	for len(theirs) > 0 || len(ours) > 0 {
-		c := Conflict{From: at}
+		c := Conflict{From: at, Next: len(r.Conflicts) + 1}
 		c.Saved, theirs = cutTokens(theirs)
 		c.Late, ours = cutTokens(ours)
 		at += edit.Length(c.Saved)
 		c.To = at
 		if c.Saved != c.Late {
 			r.Conflicts = append(r.Conflicts, c)
-			parts = append(parts, texts{late: c.Late, saved: c.Saved})
 		}
 	}
-	if len(parts) == 1 {
-		return []texts{t}
-	}
-	return parts
+	r.Conflicts[len(r.Conflicts)-1].Next = first
 }
 
 // cutTokens returns as many tokens as one conflict takes, and the others. It prefers to cut before a line break.

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"context"
+	"errors"
 
 	"github.com/google/uuid"
 
@@ -79,10 +80,23 @@ func (a *API) AcceptSuggestion(ctx context.Context, r noterest.AcceptSuggestionR
 		return nil, err
 	}
 	t, err := a.Threads.Accept(ctx, actor, id, threadID, r.Params.RemoveMoved != nil && *r.Params.RemoveMoved)
+	if moved, ok := errors.AsType[*thread.MovedWordsError](err); ok {
+		return nil, movedWordsProblem{moved}
+	}
 	if err != nil {
 		return nil, err
 	}
 	return noterest.AcceptSuggestion200JSONResponse(threadJSON(t)), nil
+}
+
+// movedWordsProblem adds the words to the problem, so that a client can ask about them.
+type movedWordsProblem struct{ *thread.MovedWordsError }
+
+func (p movedWordsProblem) Unwrap() error { return p.MovedWordsError.Unwrap() }
+
+// ProblemExtensions implements problem's interface for additional members.
+func (p movedWordsProblem) ProblemExtensions() map[string]any {
+	return map[string]any{"moved": p.Quotes}
 }
 
 // GetThread is GET /api/v1/notes/{id}/threads/{threadId}.
@@ -164,20 +178,12 @@ func threadJSON(t thread.Thread) noterest.Thread {
 	}
 	if s := t.Suggestion; s != nil {
 		answer.Replacement, answer.Replaces, answer.Accepted, answer.Outdated = &s.Replacement, &s.Words, &s.Accepted, &s.Outdated
-		if len(s.Moves) > 0 {
-			answer.Moves = new(each(s.Moves, moveJSON))
+		if ids := s.Companions(); len(ids) > 0 {
+			answer.Companions = new(each(ids, func(id thread.ID) string { return string(id) }))
 		}
 	}
 	if t.ResolvedBy != "" {
 		answer.ResolvedBy = new(who(t.ResolvedBy, t.Names[t.ResolvedBy]))
-	}
-	return answer
-}
-
-func moveJSON(m thread.Move) noterest.MovedWords {
-	answer := noterest.MovedWords{Words: m.Words}
-	if m.To != "" {
-		answer.ThreadId = new(string(m.To))
 	}
 	return answer
 }

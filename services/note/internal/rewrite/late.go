@@ -82,7 +82,7 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		for _, e := range late.Edits[done : len(late.Edits)-1] {
 			a.Includes = append(a.Includes, e.Key)
 		}
-		proposals := proposalsFor(merged.Conflicts, func(i int) thread.ID { return conflictID(actor, key, i) })
+		proposals := thread.Proposals(merged.Conflicts, func(i int) thread.ID { return conflictID(actor, key, i) })
 		for i, c := range merged.Conflicts {
 			m.Conflicts = append(m.Conflicts, Conflict{proposals[i].ID, c.Saved, c.Late})
 		}
@@ -91,21 +91,6 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 	})
 	m.Access = n
 	return m, err
-}
-
-func proposalsFor(conflicts []merge.Conflict, idOf func(index int) thread.ID) []thread.Proposal {
-	all := make([]thread.Proposal, len(conflicts))
-	for i, c := range conflicts {
-		all[i] = thread.Proposal{ID: idOf(i), From: c.From, To: c.To, Replacement: c.Late}
-		for _, m := range c.Moves {
-			move := thread.NewMove(m.Words)
-			if m.To != merge.Nowhere {
-				move.To = idOf(m.To)
-			}
-			all[i].Moves = append(all[i].Moves, move)
-		}
-	}
-	return all
 }
 
 // merge merges the edits after the first done ones, which lead to text, into the saved text.

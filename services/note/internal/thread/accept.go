@@ -17,8 +17,8 @@ import (
 	"noteworks.dev/services/note/internal/typing"
 )
 
-// Accept makes the edit that a thread suggests, and resolves the thread. It does the same for the suggestions that
-// complete its moves. If there is none for a move, it fails without mayRemoveMoved. A second call changes nothing.
+// Accept makes the edit that a thread suggests, and resolves the thread. It does the same for its companions. If
+// moved words would leave the note, it fails without mayRemoveMoved. A second call changes nothing.
 func (s Threads) Accept(
 	ctx context.Context, actor note.Actor, id note.ID, thread ID, mayRemoveMoved bool,
 ) (t Thread, err error) {
@@ -36,14 +36,19 @@ func (s Threads) Accept(
 		case t.Suggestion.Outdated:
 			return nil, ErrWordsChanged()
 		}
-		all, removed, err := t.withOtherHalves(tx, &n.Note)
+		all, err := t.withCompanions(tx, &n.Note)
 		if err != nil {
 			return nil, err
 		}
-		if len(removed) > 0 && !mayRemoveMoved {
-			return nil, errRemovesMoved(removed)
+		text := edit.PlainBreaks(n.Body)
+		edited, err := changeOf(text, all)
+		if err == nil && !mayRemoveMoved {
+			err = checkMoves(text, edited, all)
 		}
-		return s.acceptAll(tx, actor.Workspace, n, all)
+		if err != nil {
+			return nil, err
+		}
+		return s.acceptAll(tx, actor.Workspace, n, all, edited)
 	})
 	if err != nil {
 		return t, err
@@ -51,12 +56,10 @@ func (s Threads) Accept(
 	return t, notification.Notifications{DB: s.DB}.ReadThread(ctx, actor, id, string(thread))
 }
 
-// acceptAll resolves suggestions of one author, who is notified of the first one. It returns their edit.
-func (s Threads) acceptAll(tx *gorm.DB, in note.WorkspaceID, n *note.Access, all []*Thread) (*typing.Amendment, error) {
-	edited, err := changeOf(edit.PlainBreaks(n.Body), all)
-	if err != nil {
-		return nil, err
-	}
+// acceptAll resolves suggestions of one author, who is notified of the first one. edited is their change.
+func (s Threads) acceptAll(
+	tx *gorm.DB, in note.WorkspaceID, n *note.Access, all []*Thread, edited edit.Change,
+) (_ *typing.Amendment, err error) {
 	var resolved change.Discussed
 	for _, t := range all {
 		if err := t.accepted(tx, n, edited); err != nil {
@@ -83,11 +86,12 @@ func (s Threads) acceptAll(tx *gorm.DB, in note.WorkspaceID, n *note.Access, all
 // changeOf returns the change that some suggestions make in a text. None of them is outdated.
 func changeOf(text string, threads []*Thread) (edit.Change, error) {
 	var all []edit.Replacement
-	for _, t := range threads {
+	byOrder := func(a, b *Thread) int { return a.Suggestion.Order - b.Suggestion.Order }
+	for _, t := range slices.SortedFunc(slices.Values(threads), byOrder) {
 		r, _ := t.replacement(text)
 		all = append(all, r)
 	}
-	slices.SortFunc(all, func(a, b edit.Replacement) int { return cmp.Or(a.From-b.From, a.To-b.To) })
+	slices.SortStableFunc(all, func(a, b edit.Replacement) int { return cmp.Or(a.From-b.From, a.To-b.To) })
 	for i, r := range all[1:] {
 		if r.From < all[i].To { // one has followed its words into the other
 			return edit.Change{}, ErrWordsChanged()

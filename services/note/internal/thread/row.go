@@ -147,9 +147,7 @@ func threadForEvent(t *Thread) *notev1.Thread {
 	}
 	if s := t.Suggestion; s != nil {
 		m.Replacement, m.Replaces, m.Accepted, m.Outdated = &s.Replacement, s.Words, s.Accepted, s.Outdated
-		for _, move := range s.Moves {
-			m.Moves = append(m.Moves, &notev1.Thread_Move{Words: move.Words, ThreadId: string(move.To)})
-		}
+		m.Companions = postgres.IDs(s.Companions())
 	}
 	for _, c := range t.Comments {
 		one := &notev1.Thread_Comment{

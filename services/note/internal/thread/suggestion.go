@@ -29,8 +29,7 @@ type Suggestion struct {
 	Context *merge.Context `json:"context,omitempty"`
 	// Below is the subtree to which its author's token was restricted. It brings no files from outside.
 	Below note.ID `json:"below,omitempty"`
-	// Moves are only in suggestions that come from a late change.
-	Moves []Move `json:"moves,omitempty"`
+	Links
 	// Outdated means that somebody has changed the words.
 	Outdated bool `json:"-"`
 }
@@ -40,7 +39,7 @@ type Proposal struct {
 	ID                ID
 	From, To          int
 	Replacement, Body string
-	Moves             []Move
+	Links             Links
 }
 
 // ErrWordsChanged is the error for a change of words that somebody else has changed meanwhile.
@@ -125,7 +124,7 @@ func (s Threads) newSuggestions(actor note.Actor, text string, version int32, pr
 		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, p.Body)
 		threads[i].Quote = note.Beginning(words, maxQuote)
 		threads[i].Suggestion = &Suggestion{
-			Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Moves: p.Moves,
+			Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Links: p.Links,
 			Below: actor.Restrictions.Below,
 		}
 		if words == threads[i].Suggestion.Replacement {

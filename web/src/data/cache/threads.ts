@@ -12,7 +12,7 @@ export function threadOf({ threadId = '', revision = 0, thread }: LiveData['note
     createdAt,
     ...(anchor ? { anchor: { version: anchor.version ?? 0, from: anchor.from ?? 0, to: anchor.to ?? 0 } } : {}),
     ...(replacement === undefined ? {} : { replacement, replaces, outdated, accepted }),
-    ...(thread.moves ? { moves: thread.moves.map(({ words = '', threadId }) => ({ words, threadId })) } : {}),
+    ...(thread.companions ? { companions: thread.companions } : {}),
     ...(resolvedAt ? { resolvedAt, resolvedBy: { id: resolvedBy, name: resolvedByName } } : {}),
     comments: comments.map(({ id = '', authorId = '', authorName = '', guest, assistant, body = '', createdAt = '', editedAt, reactions = [] }) => ({
       id,

@@ -14,12 +14,12 @@ const busy = ref(false)
 const failure = shallowRef<ApiError>()
 
 async function decide(accept: boolean) {
-  const all = props.pending.map(({ id }) => id)
+  const all = [...props.pending]
   busy.value = true
   failure.value = undefined
   await props.session.flush()
-  for (const thread of all) {
-    if (accept) await actions.accept(thread)
+  for (const [at, { id: thread }] of all.entries()) {
+    if (accept) await actions.accept(thread, undefined, all.slice(at + 1))
     else await actions.change((api, note) => api.resolveThread(note, thread, true))
     const failed = actions.failure.value
     if (failed && failed.status !== 409 && failed.code !== 'thread-not-found') failure.value = failed

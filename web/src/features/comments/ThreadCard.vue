@@ -14,7 +14,7 @@ import { useSession } from '@/data/session/store'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import CommentItem from './CommentItem.vue'
-import OtherHalves from './OtherHalves.vue'
+import SuggestionCompanions from './SuggestionCompanions.vue'
 import { useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
 import { isPending } from './suggestions'
@@ -134,7 +134,7 @@ watch(() => comments.active, show, { flush: 'post' })
     <ol class="flex flex-col gap-4">
       <CommentItem v-for="comment in thread.comments" :key="comment.id" :note="note" :thread="thread" :comment="comment" />
     </ol>
-    <OtherHalves v-if="pending && !gone && thread.moves" :note-id="note.id" :thread="thread.id" />
+    <SuggestionCompanions v-if="pending && !gone" :note-id="note.id" :thread="thread" />
     <div v-if="pending && canResolve" class="flex flex-wrap gap-2">
       <AppButton v-if="canEdit && !gone" kind="primary" :disabled="resolving.busy.value" @click="resolve(true)">{{ $t('suggestions.accept') }}</AppButton>
       <AppButton :disabled="resolving.busy.value" @click="resolve()">{{ $t(canEdit ? 'suggestions.reject' : 'suggestions.withdraw') }}</AppButton>

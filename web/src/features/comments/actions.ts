@@ -1,16 +1,27 @@
 import { useQueryClient } from '@tanstack/vue-query'
-import { ref, shallowRef } from 'vue'
+import { nextTick, ref, shallowRef } from 'vue'
 import type { Thread } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
 import { apiErrorOf } from '@/ui/failure'
-import { askingOn } from '@/ui/question'
+import { askingOn, type Question } from '@/ui/question'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { withThread } from '@/data/cache/threads'
 import { askingBeforeShowing } from '../sharing/withheld'
-import { questionOfRemoval } from './moves'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
+
+/** There is none if the suggestions that are accepted next put the words back. */
+function questionAbout(moved: string[], next: readonly Thread[]): Question | undefined {
+  const lost = moved.filter((words) => !next.some((one) => !one.outdated && one.replacement?.includes(words)))
+  if (moved.length && !lost.length) return undefined
+  return {
+    title: t('suggestions.moved.title'),
+    body: t('suggestions.moved.body', { words: lost.slice(0, 3).join(' … ') }),
+    confirm: t('suggestions.moved.confirm'),
+  }
+}
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {
@@ -45,15 +56,21 @@ export function useThreadActions(noteId: () => string) {
       edit((all) => withThread(all, thread))
     })
 
-  /** `typed` settles when the person's own edits are saved. */
-  const accept = (thread: string, typed?: Promise<unknown>) =>
-    change(async (api, note) => {
+  /** `typed` settles when the person's own edits are saved. `next` are the suggestions that they accept after it. */
+  async function accept(thread: string, typed?: Promise<unknown>, next: readonly Thread[] = []): Promise<boolean> {
+    const button = document.activeElement
+    const accepted = await change(async (api, note) => {
       await typed
-      const question = () => questionOfRemoval(thread, client.getQueryData<Thread[]>(keys.threads(note)) ?? [])
-      return askingOn('removes-moved', question, (removeMoved) =>
+      return askingOn('removes-moved', ({ moved = [] }) => questionAbout(moved, next), (removeMoved) =>
         askingBeforeShowing((showWithheld) => api.acceptSuggestion(note, thread, { removeMoved, showWithheld })),
       )
     })
+    if (failure.value?.code !== 'removes-moved') return accepted
+    failure.value = undefined // the person has declined
+    await nextTick()
+    if (button instanceof HTMLElement) button.focus()
+    return false
+  }
 
   const removeThread = (thread: string) =>
     run(async () => {

@@ -8,6 +8,21 @@ import type { useAnchors } from './anchors'
 /** Whether a thread is a suggestion that nobody has accepted or rejected. */
 export const isPending = ({ replacement, accepted, resolvedAt }: Thread) => replacement !== undefined && !accepted && !resolvedAt
 
+/** The other suggestions that are accepted with one: the halves of its moves, and the parts of a long conflict. */
+export function companionsOf(thread: Thread, threads: readonly Thread[]): Thread[] {
+  const open = new Map(threads.filter((one) => isPending(one) && !one.outdated).map((one) => [one.id, one]))
+  open.delete(thread.id)
+  const all = [thread]
+  for (const { companions = [] } of all) {
+    for (const id of companions) {
+      const companion = open.get(id)
+      open.delete(id)
+      if (companion) all.push(companion)
+    }
+  }
+  return all.slice(1)
+}
+
 /** A suggestion in parts: the words at its start and its end that stay, and those between that go and come. */
 export function difference({ replaces = '', replacement = '' }: Pick<Thread, 'replaces' | 'replacement'>) {
   const [before, after] = [words(replaces), words(replacement)]

@@ -5,7 +5,7 @@ import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { useThreadActions } from '@/features/comments/actions'
-import OtherHalves from '@/features/comments/OtherHalves.vue'
+import SuggestionCompanions from '@/features/comments/SuggestionCompanions.vue'
 import { useThreads } from '@/features/comments/queries'
 import { useComments } from '@/features/comments/store'
 import SuggestedWords from '@/features/comments/SuggestedWords.vue'
@@ -50,7 +50,7 @@ async function accept(thread: string) {
         <SuggestedWords class="min-w-32 flex-1" :replaces="thread.replaces" :replacement="thread.replacement" />
         <AppButton @click="show(thread.id)">{{ $t('conflict.show') }}</AppButton>
         <AppButton v-if="!thread.outdated" kind="primary" :disabled="actions.busy.value" @click="accept(thread.id)">{{ $t('conflict.useMine') }}</AppButton>
-        <OtherHalves v-if="!thread.outdated && thread.moves" class="w-full" :note-id="noteId" :thread="thread.id" />
+        <SuggestionCompanions v-if="!thread.outdated" class="w-full" :note-id="noteId" :thread="thread" />
       </li>
     </ul>
     <ErrorNote v-if="actions.failure.value" :error="actions.failure.value" class="mt-2" />

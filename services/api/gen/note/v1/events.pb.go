@@ -1397,11 +1397,12 @@ type Thread struct {
 	ResolvedBy     string                 `protobuf:"bytes,6,opt,name=resolved_by,json=resolvedBy,proto3" json:"resolved_by,omitempty"`
 	ResolvedByName string                 `protobuf:"bytes,7,opt,name=resolved_by_name,json=resolvedByName,proto3" json:"resolved_by_name,omitempty"`
 	// Set if the thread is a suggestion.
-	Replacement   *string        `protobuf:"bytes,8,opt,name=replacement,proto3,oneof" json:"replacement,omitempty"`
-	Replaces      string         `protobuf:"bytes,9,opt,name=replaces,proto3" json:"replaces,omitempty"`
-	Outdated      bool           `protobuf:"varint,10,opt,name=outdated,proto3" json:"outdated,omitempty"`
-	Accepted      bool           `protobuf:"varint,11,opt,name=accepted,proto3" json:"accepted,omitempty"`
-	Moves         []*Thread_Move `protobuf:"bytes,12,rep,name=moves,proto3" json:"moves,omitempty"`
+	Replacement *string `protobuf:"bytes,8,opt,name=replacement,proto3,oneof" json:"replacement,omitempty"`
+	Replaces    string  `protobuf:"bytes,9,opt,name=replaces,proto3" json:"replaces,omitempty"`
+	Outdated    bool    `protobuf:"varint,10,opt,name=outdated,proto3" json:"outdated,omitempty"`
+	Accepted    bool    `protobuf:"varint,11,opt,name=accepted,proto3" json:"accepted,omitempty"`
+	// The ids of the suggestions that are accepted with it, if they are open.
+	Companions    []string `protobuf:"bytes,12,rep,name=companions,proto3" json:"companions,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1513,9 +1514,9 @@ func (x *Thread) GetAccepted() bool {
 	return false
 }
 
-func (x *Thread) GetMoves() []*Thread_Move {
+func (x *Thread) GetCompanions() []string {
 	if x != nil {
-		return x.Moves
+		return x.Companions
 	}
 	return nil
 }
@@ -2338,60 +2339,6 @@ func (x *Thread_Comment) GetAssistant() bool {
 	return false
 }
 
-// Words that a suggestion removes, although nobody has deleted them.
-type Thread_Move struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	Words string                 `protobuf:"bytes,1,opt,name=words,proto3" json:"words,omitempty"`
-	// The suggestion that puts them in their other place; empty if there is none.
-	ThreadId      string `protobuf:"bytes,2,opt,name=thread_id,json=threadId,proto3" json:"thread_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Thread_Move) Reset() {
-	*x = Thread_Move{}
-	mi := &file_note_v1_events_proto_msgTypes[32]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Thread_Move) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Thread_Move) ProtoMessage() {}
-
-func (x *Thread_Move) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[32]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use Thread_Move.ProtoReflect.Descriptor instead.
-func (*Thread_Move) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{18, 3}
-}
-
-func (x *Thread_Move) GetWords() string {
-	if x != nil {
-		return x.Words
-	}
-	return ""
-}
-
-func (x *Thread_Move) GetThreadId() string {
-	if x != nil {
-		return x.ThreadId
-	}
-	return ""
-}
-
 type NotificationsAdded_Added struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	NotificationId string                 `protobuf:"bytes,1,opt,name=notification_id,json=notificationId,proto3" json:"notification_id,omitempty"`
@@ -2402,7 +2349,7 @@ type NotificationsAdded_Added struct {
 
 func (x *NotificationsAdded_Added) Reset() {
 	*x = NotificationsAdded_Added{}
-	mi := &file_note_v1_events_proto_msgTypes[33]
+	mi := &file_note_v1_events_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2414,7 +2361,7 @@ func (x *NotificationsAdded_Added) String() string {
 func (*NotificationsAdded_Added) ProtoMessage() {}
 
 func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[33]
+	mi := &file_note_v1_events_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2566,7 +2513,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\x12\x1a\n" +
 	"\brevision\x18\x04 \x01(\x05R\brevision\x12'\n" +
 	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\x12$\n" +
-	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\x8b\b\n" +
+	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\xc4\a\n" +
 	"\x06Thread\x12\x14\n" +
 	"\x05quote\x18\x01 \x01(\tR\x05quote\x12.\n" +
 	"\x06anchor\x18\x02 \x01(\v2\x16.note.v1.Thread.AnchorR\x06anchor\x123\n" +
@@ -2582,8 +2529,10 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\breplaces\x18\t \x01(\tR\breplaces\x12\x1a\n" +
 	"\boutdated\x18\n" +
 	" \x01(\bR\boutdated\x12\x1a\n" +
-	"\baccepted\x18\v \x01(\bR\baccepted\x12*\n" +
-	"\x05moves\x18\f \x03(\v2\x14.note.v1.Thread.MoveR\x05moves\x1aF\n" +
+	"\baccepted\x18\v \x01(\bR\baccepted\x12\x1e\n" +
+	"\n" +
+	"companions\x18\f \x03(\tR\n" +
+	"companions\x1aF\n" +
 	"\x06Anchor\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x05R\aversion\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\x05R\x04from\x12\x0e\n" +
@@ -2602,10 +2551,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\tedited_at\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\beditedAt\x126\n" +
 	"\treactions\x18\a \x03(\v2\x18.note.v1.Thread.ReactionR\treactions\x12\x14\n" +
 	"\x05guest\x18\b \x01(\bR\x05guest\x12\x1c\n" +
-	"\tassistant\x18\t \x01(\bR\tassistant\x1a9\n" +
-	"\x04Move\x12\x14\n" +
-	"\x05words\x18\x01 \x01(\tR\x05words\x12\x1b\n" +
-	"\tthread_id\x18\x02 \x01(\tR\bthreadIdB\x0e\n" +
+	"\tassistant\x18\t \x01(\bR\tassistantB\x0e\n" +
 	"\f_replacement\"`\n" +
 	"\rThreadDeleted\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
@@ -2662,7 +2608,7 @@ func file_note_v1_events_proto_rawDescGZIP() []byte {
 	return file_note_v1_events_proto_rawDescData
 }
 
-var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
+var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
 var file_note_v1_events_proto_goTypes = []any{
 	(*NoteCreated)(nil),              // 0: note.v1.NoteCreated
 	(*NoteChanged)(nil),              // 1: note.v1.NoteChanged
@@ -2696,36 +2642,34 @@ var file_note_v1_events_proto_goTypes = []any{
 	(*Thread_Anchor)(nil),            // 29: note.v1.Thread.Anchor
 	(*Thread_Reaction)(nil),          // 30: note.v1.Thread.Reaction
 	(*Thread_Comment)(nil),           // 31: note.v1.Thread.Comment
-	(*Thread_Move)(nil),              // 32: note.v1.Thread.Move
-	(*NotificationsAdded_Added)(nil), // 33: note.v1.NotificationsAdded.Added
-	(*timestamppb.Timestamp)(nil),    // 34: google.protobuf.Timestamp
-	(*structpb.ListValue)(nil),       // 35: google.protobuf.ListValue
+	(*NotificationsAdded_Added)(nil), // 32: note.v1.NotificationsAdded.Added
+	(*timestamppb.Timestamp)(nil),    // 33: google.protobuf.Timestamp
+	(*structpb.ListValue)(nil),       // 34: google.protobuf.ListValue
 }
 var file_note_v1_events_proto_depIdxs = []int32{
-	34, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
+	33, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
 	3,  // 1: note.v1.NoteChanged.tags:type_name -> note.v1.Tags
-	34, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
+	33, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
 	2,  // 3: note.v1.NoteChanged.edits:type_name -> note.v1.TextEdit
-	35, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
-	34, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
-	34, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
+	34, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
+	33, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
+	33, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
 	4,  // 7: note.v1.NoteRestored.entry:type_name -> note.v1.Entry
 	4,  // 8: note.v1.NoteShared.entry:type_name -> note.v1.Entry
 	18, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
 	29, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
 	31, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
-	34, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
-	34, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
-	32, // 14: note.v1.Thread.moves:type_name -> note.v1.Thread.Move
-	33, // 15: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
-	34, // 16: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
-	34, // 17: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
-	30, // 18: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	33, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
+	33, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
+	32, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
+	33, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
+	33, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
+	30, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
+	18, // [18:18] is the sub-list for method output_type
+	18, // [18:18] is the sub-list for method input_type
+	18, // [18:18] is the sub-list for extension type_name
+	18, // [18:18] is the sub-list for extension extendee
+	0,  // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_note_v1_events_proto_init() }
@@ -2741,7 +2685,7 @@ func file_note_v1_events_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_events_proto_rawDesc), len(file_note_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   34,
+			NumMessages:   33,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

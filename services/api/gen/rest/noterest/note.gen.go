@@ -459,15 +459,6 @@ type MovePreview struct {
 	Public bool `json:"public"`
 }
 
-// MovedWords Words that a suggestion from a late change removes, although nobody has deleted them.
-type MovedWords struct {
-	// ThreadId The suggestion that puts them in their other place, if there is one.
-	ThreadId *string `json:"threadId,omitempty"`
-
-	// Words At most 200 characters of them.
-	Words string `json:"words"`
-}
-
 // NewAnchor A TextRange. That of a suggestion may be empty.
 type NewAnchor struct {
 	From    int   `json:"from"`
@@ -1045,11 +1036,13 @@ type Thread struct {
 	Accepted *bool `json:"accepted,omitempty"`
 
 	// Anchor Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone. So does a suggestion to insert at the very beginning.
-	Anchor    *TextRange    `json:"anchor,omitempty"`
-	Comments  []Comment     `json:"comments"`
-	CreatedAt time.Time     `json:"createdAt"`
-	Id        string        `json:"id"`
-	Moves     *[]MovedWords `json:"moves,omitempty"`
+	Anchor   *TextRange `json:"anchor,omitempty"`
+	Comments []Comment  `json:"comments"`
+
+	// Companions The ids of the suggestions that are accepted with it if they are open, as are their companions.
+	Companions *[]string `json:"companions,omitempty"`
+	CreatedAt  time.Time `json:"createdAt"`
+	Id         string    `json:"id"`
 
 	// Outdated The words have changed, so it cannot be accepted.
 	Outdated *bool `json:"outdated,omitempty"`
@@ -1437,7 +1430,7 @@ type AcceptSuggestionParams struct {
 	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 
-	// RemoveMoved Allows that moved words leave the note. Otherwise 409 `removes-moved`.
+	// RemoveMoved Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
 	RemoveMoved *bool `json:"Remove-Moved,omitempty"`
 }
 

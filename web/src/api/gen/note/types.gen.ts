@@ -954,7 +954,10 @@ export type Thread = {
      * The edit was made. A suggestion that is resolved without it is rejected.
      */
     accepted?: boolean;
-    moves?: Array<MovedWords>;
+    /**
+     * The ids of the suggestions that are accepted with it if they are open, as are their companions.
+     */
+    companions?: Array<string>;
     comments: Array<Comment>;
     createdAt: string;
     /**
@@ -962,20 +965,6 @@ export type Thread = {
      */
     resolvedAt?: string;
     resolvedBy?: Who;
-};
-
-/**
- * Words that a suggestion from a late change removes, although nobody has deleted them.
- */
-export type MovedWords = {
-    /**
-     * At most 200 characters of them.
-     */
-    words: string;
-    /**
-     * The suggestion that puts them in their other place, if there is one.
-     */
-    threadId?: string;
 };
 
 export type ThreadList = {
@@ -2420,7 +2409,7 @@ export type AcceptSuggestionData = {
          */
         'Show-Withheld'?: boolean;
         /**
-         * Allows that moved words leave the note. Otherwise 409 `removes-moved`.
+         * Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
          */
         'Remove-Moved'?: boolean;
     };
