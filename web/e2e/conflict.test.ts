@@ -112,12 +112,12 @@ it('"Use mine" asks before it removes moved words whose new place has changed', 
   await shows(ben, 'Mon: Al\nTue: Bo, Evan')
 })
 
-it('"Accept all" does not ask about words that two suggestions swap', async () => {
-  const { ann, ben } = await sharedNote('Mon: Tom 1\nTue: Kim 2')
+it('"Accept all" does not ask about words that a later suggestion puts back', async () => {
+  const { ann, ben } = await sharedNote('Mon: Al, Tom 1\nTue: Kim 2')
   ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection|409/)
   await ann.page.context().setOffline(true)
-  await replaces(ann, 'Kim', 'Tom')
-  await replaces(ann, 'Mon: Tom', 'Mon: Kim')
+  await replaces(ann, 'Al, Tom', 'Al')
+  await replaces(ann, 'Kim', 'Kim, Tom')
   await ann.sees('On this device, not sent yet')
   await replaces(ben, '1', '3')
   await replaces(ben, '2', '4')
@@ -125,5 +125,5 @@ it('"Accept all" does not ask about words that two suggestions swap', async () =
   await ann.page.context().setOffline(false)
   await ann.page.locator('[data-test=conflict]').getByRole('button', { name: 'Show' }).first().click()
   await ann.page.getByRole('button', { name: 'Accept all' }).click()
-  await shows(ben, 'Mon: Kim 1\nTue: Tom 2')
+  await shows(ben, 'Mon: Al 1\nTue: Kim, Tom 2')
 })

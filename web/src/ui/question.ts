@@ -15,18 +15,17 @@ function ask(question: Question): Promise<boolean> {
   return new Promise((decide) => (asked.value = { ...question, decide }))
 }
 
-/** Sends a request. If it is refused with a code, it is sent again once the person agrees, or there is no question. */
+/** Sends a request. If it is refused with a code, it is sent again once the person agrees. */
 export async function askingOn<T>(
   code: string,
-  question: (refusal: ApiError) => Question | undefined,
+  question: (refusal: ApiError) => Question,
   request: (agrees?: true) => Promise<T>,
 ): Promise<T> {
   try {
     return await request()
   } catch (err) {
     if (!(err instanceof ApiError) || err.code !== code) throw err
-    const needed = question(err)
-    if (needed && !(await ask(needed))) throw err
+    if (!(await ask(question(err)))) throw err
     return request(true)
   }
 }

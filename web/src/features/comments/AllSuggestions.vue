@@ -13,18 +13,38 @@ const actions = useThreadActions(() => props.note.id)
 const busy = ref(false)
 const failure = shallowRef<ApiError>()
 
+const reject = (thread: string) => actions.change((api, note) => api.resolveThread(note, thread, true))
+
+/** Returns the threads that would remove moved words, or none after a failure that the others would have, too. */
+async function each(threads: string[], action: (thread: string) => Promise<boolean>): Promise<string[]> {
+  const waiting: string[] = []
+  for (const thread of threads) {
+    await action(thread)
+    const failed = actions.failure.value
+    if (failed?.code === 'removes-moved') waiting.push(thread)
+    if (failed?.code === 'part-missing') failure.value = failed
+    if (failed && failed.status !== 409 && failed.code !== 'thread-not-found') {
+      failure.value = failed
+      return []
+    }
+  }
+  return waiting
+}
+
+/** The question about moved words comes last, because another suggestion may put them back. */
+async function acceptAll(threads: string[]): Promise<void> {
+  const waiting = await each(threads, actions.acceptUnlessMoved)
+  if (waiting.length < threads.length) await acceptAll(waiting.reverse()) // a chain of moves begins at its end
+  else await each(waiting, actions.accept)
+}
+
 async function decide(accept: boolean) {
-  const all = [...props.pending]
+  const all = props.pending.map(({ id }) => id)
   busy.value = true
   failure.value = undefined
   await props.session.flush()
-  for (const [at, { id: thread }] of all.entries()) {
-    if (accept) await actions.accept(thread, undefined, all.slice(at + 1))
-    else await actions.change((api, note) => api.resolveThread(note, thread, true))
-    const failed = actions.failure.value
-    if (failed && failed.status !== 409 && failed.code !== 'thread-not-found') failure.value = failed
-    if (failure.value) break
-  }
+  if (accept) await acceptAll(all)
+  else await each(all, reject)
   busy.value = false
 }
 </script>

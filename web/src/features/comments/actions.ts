@@ -12,16 +12,11 @@ import { askingBeforeShowing } from '../sharing/withheld'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
 
-/** There is none if the suggestions that are accepted next put the words back. */
-function questionAbout(moved: string[], next: readonly Thread[]): Question | undefined {
-  const lost = moved.filter((words) => !next.some((one) => !one.outdated && one.replacement?.includes(words)))
-  if (moved.length && !lost.length) return undefined
-  return {
-    title: t('suggestions.moved.title'),
-    body: t('suggestions.moved.body', { words: lost.slice(0, 3).join(' … ') }),
-    confirm: t('suggestions.moved.confirm'),
-  }
-}
+const questionAboutMoved = ({ moved = [] }: ApiError): Question => ({
+  title: t('suggestions.moved.title'),
+  body: t('suggestions.moved.body', { words: moved.slice(0, 3).join(' … ') }),
+  confirm: t('suggestions.moved.confirm'),
+})
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {
@@ -56,14 +51,18 @@ export function useThreadActions(noteId: () => string) {
       edit((all) => withThread(all, thread))
     })
 
-  /** `typed` settles when the person's own edits are saved. `next` are the suggestions that they accept after it. */
-  async function accept(thread: string, typed?: Promise<unknown>, next: readonly Thread[] = []): Promise<boolean> {
+  const requestAccept = (note: string, thread: string, removeMoved?: true) =>
+    askingBeforeShowing((showWithheld) => notes.acceptSuggestion(note, thread, { removeMoved, showWithheld }))
+
+  /** Fails with `removes-moved` where `accept` would ask. */
+  const acceptUnlessMoved = (thread: string) => change((_, note) => requestAccept(note, thread))
+
+  /** `typed` settles when the person's own edits are saved. */
+  async function accept(thread: string, typed?: Promise<unknown>): Promise<boolean> {
     const button = document.activeElement
-    const accepted = await change(async (api, note) => {
+    const accepted = await change(async (_, note) => {
       await typed
-      return askingOn('removes-moved', ({ moved = [] }) => questionAbout(moved, next), (removeMoved) =>
-        askingBeforeShowing((showWithheld) => api.acceptSuggestion(note, thread, { removeMoved, showWithheld })),
-      )
+      return askingOn('removes-moved', questionAboutMoved, (agrees) => requestAccept(note, thread, agrees))
     })
     if (failure.value?.code !== 'removes-moved') return accepted
     failure.value = undefined // the person has declined
@@ -100,5 +99,5 @@ export function useThreadActions(noteId: () => string) {
     return sent
   }
 
-  return { busy, failure, change, accept, removeThread, removeComment, send }
+  return { busy, failure, change, accept, acceptUnlessMoved, removeThread, removeComment, send }
 }
