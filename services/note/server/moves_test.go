@@ -106,4 +106,10 @@ func TestThePartsOfALongConflictAreAcceptedAllOrNone(t *testing.T) {
 	if text := ann.reads(n.Id).Body; text != long {
 		t.Errorf("the text has %d of %d bytes, or another order", len(text), len(long))
 	}
+	all, words := ann.threadsOf(n)
+	for i := range all {
+		if words[i] != *all[i].Replacement {
+			t.Errorf("a part is at %+v", all[i].Anchor)
+		}
+	}
 }

@@ -13,6 +13,9 @@ const maxSought = 50
 // numberOrBox matches those of an item, which say nothing about where its words are.
 var numberOrBox = regexp.MustCompile(`(?m)^[ \t>]*\d+[.)] |` + anyBox)
 
+// lineMarkers matches those of quotes, headings and items. A piece's base lacks them.
+var lineMarkers = regexp.MustCompile(`(?m)^[ \t>]*(?:(?:#+|[-*+]|\d+[.)])[ \t]+)*`)
+
 // exchange has the words of a conflict, in lower case.
 type exchange struct {
 	counts        [3]map[string]int
@@ -27,7 +30,7 @@ func newExchange(t texts) exchange {
 	for s, text := range t {
 		words[s] = contentWords(text)
 		e.counts[s] = countWords(words[s])
-		e.isUntouchedBy[s] = maps.Equal(e.counts[s], e.counts[base])
+		e.isUntouchedBy[s] = slices.Equal(bareFields(text), bareFields(t[base]))
 	}
 	e.removed, e.added = e.exceeding(words[saved], saved, late), e.exceeding(words[late], late, saved)
 	return e
@@ -72,6 +75,18 @@ func (e exchange) isOtherPlace(word string, mover side) bool {
 	}
 	return e.hasMore(word, base, saved)
 }
+
+// isValueOfBoth reports whether the saved side has put a word in place of one that the late side has replaced, too.
+func (e exchange) isValueOfBoth(word string) bool {
+	for old := range e.counts[base] {
+		if e.hasMore(old, base, saved) && e.hasMore(old, base, late) {
+			return e.mover(word) == saved
+		}
+	}
+	return false
+}
+
+func bareFields(text string) []string { return strings.Fields(lineMarkers.ReplaceAllString(text, "")) }
 
 // contentWords returns the tokens of a text in lower case, without marks, markers and fillers.
 func contentWords(text string) []string {

@@ -20,6 +20,9 @@ const (
 // slight matches a word that shows no move by itself, such as "in" or one Chinese character.
 var slight = regexp.MustCompile(`^(?:\p{Ll}{1,2}|\p{Lo}|A|I)$`)
 
+// value matches one word that is no name, such as a date or a status.
+var value = regexp.MustCompile(`^[\p{Nd}\p{Ll}]\S*$`)
+
 // Move has words that accepting a conflict removes, although a side may only have moved them.
 type Move struct {
 	// Quote reaches from the first of them to the last.
@@ -91,12 +94,19 @@ func (l *linker) movesOf(from int, text string) (all []Move) {
 		if l.areHalves(from, to, given) {
 			m.Half = to
 		}
-		isAll := m.Half != Nowhere && len(moved[to]) == len(l.all[from].removed)
-		if isAll || !slight.MatchString(m.Quote) {
+		if !l.all[from].isChance(m, moved[to]) {
 			all = append(all, m)
 		}
 	}
 	return all
+}
+
+// isChance reports whether a move is only a slight word, or the value of an ordinary conflict.
+func (e exchange) isChance(m Move, words []string) bool {
+	if m.Half != Nowhere {
+		return slight.MatchString(m.Quote) && len(words) < len(e.removed)
+	}
+	return slight.MatchString(m.Quote) || value.MatchString(m.Quote) && e.isValueOfBoth(words[0])
 }
 
 // movedWords returns those of a conflict by their other place. One that the note has elsewhere, too, must be in most

@@ -57,6 +57,16 @@ func TestAConflictNamesTheMovedWordsThatItRemovesAndItsOtherHalf(t *testing.T) {
 			"Ann books a room.\n\nIt is 50.", "Ann books a hall.\n\nIt is 80.",
 			"Ann books two rooms.\n\nIt is 50 a day.", "",
 		},
+		{"a shifted schedule", "A: 09:00\nB: 10:00", "A: 10:00\nB: 11:00", "A: 09:30\nB: 10:00", ""},
+		{
+			"from a task that is ticked meanwhile",
+			"- [ ] Buy milk, bread\n- [ ] Buy nails", "- [x] Buy milk, bread\n- [ ] Buy nails, glue",
+			"- [ ] Buy milk\n- [ ] Buy nails, bread", "0 bread",
+		},
+		{
+			"a whole item",
+			"- Go\n- Priya\n\nTue: Ben", "- Go\n- Priya\n\nTue: Ben, Eva", "- Go\n\nTue: Ben, Priya", "0 Priya with 1",
+		},
 		{"the number of an item", "1. tea\n2. jam", "1. tea\n2. figs jam", "1. rye\n2. tea", ""},
 	} {
 		if r := mustMerge(c.base, c.late, c.saved); movesIn(r) != c.want {
@@ -65,11 +75,15 @@ func TestAConflictNamesTheMovedWordsThatItRemovesAndItsOtherHalf(t *testing.T) {
 	}
 }
 
-func TestTheMovesOfAcceptedConflictsNoticeIfAWordThatBothSidesHaveKeptIsLost(t *testing.T) {
+func TestTheMovesOfAcceptedConflictsNoticeIfANameThatBothSidesHaveKeptIsLost(t *testing.T) {
 	t.Parallel()
-	word := regexp.MustCompile(`w\dw\dw`)
+	word := regexp.MustCompile(`W\dw\dw`)
+	asNames := regexp.MustCompile(`\bw`)
 	for seed := range testenv.Size[uint64](t, 500, 5000) {
 		baseText, lateText, savedText := shuffledWords(seed)
+		for _, text := range []*string{&baseText, &lateText, &savedText} {
+			*text = asNames.ReplaceAllString(*text, "W")
+		}
 		if seed%2 == 0 {
 			lateText, savedText = savedText, lateText
 		}
@@ -96,8 +110,11 @@ func TestTheMovesOfAcceptedConflictsNoticeIfAWordThatBothSidesHaveKeptIsLost(t *
 
 func TestAResultAsAConflictHasWhatWasMergedAndWhatWasSuggested(t *testing.T) {
 	t.Parallel()
-	r := mustMerge("Pay 100. Call Ann.", "Pay 150. Call Ben.", "Pay 120. Call Ann.").AsConflict()
-	if got := shown(t, r); got != "Pay {120. Call Ann→150. Call Ben}." {
-		t.Errorf("got %q", got)
+	r := mustMerge("Pay 100.\n\nCall Ann.", "Pay 150.\n\nCall Ben.", "Pay 120.\n\nCall Ann.").AsConflict()
+	if got := shown(t, r); got != "Pay {120→150}.\n\nCall {Ann→Ben}." {
+		t.Fatalf("got %q", got)
+	}
+	if r.Conflicts[0].Next != 1 || r.Conflicts[1].Next != 0 {
+		t.Errorf("%+v are not parts of one conflict", r.Conflicts)
 	}
 }

@@ -10,6 +10,9 @@ import (
 // any word after maxConflict.
 const longConflict, maxConflict = 8000, 9000
 
+// maxParts limits the places of one conflict, because a note has a limited number of threads.
+const maxParts = 100
+
 // Result is a merged text. Its line breaks are "\n".
 type Result struct {
 	Text      string
@@ -55,9 +58,19 @@ func joined(all []piece, of func(piece) string) string {
 	return text.String()
 }
 
-// AsConflict returns a result that keeps the saved text. All that r changes or suggests is a conflict in it.
+// AsConflict returns a result that keeps the saved text. All that r changes or suggests is one conflict in it, with a
+// part for each place.
 func (r Result) AsConflict() Result {
-	return resultOf(conflict(texts{late: r.accepted, saved: r.from[saved]}), r.from)
+	t, refusing := texts{r.from[saved], r.accepted, r.from[saved]}, newMoves(texts{})
+	refusing.refusesAll = true
+	one := resultOf(mergeTokens(t, linesOf, refusing), r.from)
+	if len(one.Conflicts) > maxParts {
+		return resultOf(conflict(t), r.from)
+	}
+	for i := range one.Conflicts {
+		one.Conflicts[i].Next = (i + 1) % len(one.Conflicts)
+	}
+	return one
 }
 
 // resultOf joins the pieces of the merge of some texts.

@@ -41,7 +41,7 @@ func (s Threads) Accept(
 			return nil, err
 		}
 		text := edit.PlainBreaks(n.Body)
-		edited, err := changeOf(text, all)
+		edited, err := replaceAll(text, all)
 		if err == nil && !mayRemoveMoved {
 			err = checkMoves(text, edited, all)
 		}
@@ -62,7 +62,7 @@ func (s Threads) acceptAll(
 ) (_ *typing.Amendment, err error) {
 	var resolved change.Discussed
 	for _, t := range all {
-		if err := t.accepted(tx, n, edited); err != nil {
+		if err := t.accepted(tx, n); err != nil {
 			return nil, err
 		}
 		t.ResolvedAt = s.DB.Now()
@@ -83,17 +83,19 @@ func (s Threads) acceptAll(
 	}, err
 }
 
-// changeOf returns the change that some suggestions make in a text. None of them is outdated.
-func changeOf(text string, threads []*Thread) (edit.Change, error) {
-	var all []edit.Replacement
-	byOrder := func(a, b *Thread) int { return a.Suggestion.Order - b.Suggestion.Order }
-	for _, t := range slices.SortedFunc(slices.Values(threads), byOrder) {
-		r, _ := t.replacement(text)
-		all = append(all, r)
+// replaceAll returns the change that some suggestions make in a text, and moves their anchors to the new words. None
+// of them is outdated.
+func replaceAll(text string, threads []*Thread) (edit.Change, error) {
+	replacements := map[*Thread]edit.Replacement{}
+	for _, t := range threads {
+		replacements[t], _ = t.replacement(text)
 	}
-	slices.SortStableFunc(all, func(a, b edit.Replacement) int { return cmp.Or(a.From-b.From, a.To-b.To) })
-	for i, r := range all[1:] {
-		if r.From < all[i].To { // one has followed its words into the other
+	threads = slices.SortedFunc(slices.Values(threads), func(a, b *Thread) int {
+		return cmp.Or(a.Anchor.From-b.Anchor.From, a.Anchor.To-b.Anchor.To, a.Suggestion.Order-b.Suggestion.Order)
+	})
+	all := make([]edit.Replacement, len(threads))
+	for i, t := range threads {
+		if all[i] = replacements[t]; i > 0 && all[i].From < all[i-1].To { // it has followed its words into that one
 			return edit.Change{}, ErrWordsChanged()
 		}
 	}
@@ -102,7 +104,15 @@ func changeOf(text string, threads []*Thread) (edit.Change, error) {
 	if err != nil {
 		return later, err
 	}
-	return later.Compose(edit.Replacing(edit.Length(text), withoutEmptyBlock(text, all[0])))
+	all[0] = withoutEmptyBlock(text, all[0])
+	first := edit.Replacing(edit.Length(text), all[0])
+	shift := 0
+	for i, r := range all {
+		from, length := max(0, r.From+shift), edit.Length(r.Text) // it may have gone with the empty block
+		threads[i].Anchor = &Anchor{From: from, To: min(from+length, first.NewLen())}
+		shift += length - (r.To - r.From)
+	}
+	return later.Compose(first)
 }
 
 // AcceptKey begins the key of an accepted suggestion's edit.
@@ -123,11 +133,11 @@ func withoutEmptyBlock(text string, r edit.Replacement) edit.Replacement {
 	return edit.Replacement{Passage: edit.Passage{To: length, Words: block}, Text: tidy}
 }
 
-// accepted gives the thread the new words, in the version that the viewer is about to make by a change.
-func (t *Thread) accepted(tx *gorm.DB, n *note.Access, by edit.Change) error {
+// accepted saves the thread's anchor as one in the version that the viewer is about to make.
+func (t *Thread) accepted(tx *gorm.DB, n *note.Access) error {
 	t.Revision++
 	t.Suggestion.Accepted, t.ResolvedBy, t.Names[n.Viewer] = true, n.Viewer, n.ViewerName
-	t.Anchor = &Anchor{Version: n.Version + 1, From: by.MapPos(t.Anchor.From, -1), To: by.MapPos(t.Anchor.To, 1)}
+	t.Anchor.Version = n.Version + 1
 	return tx.Model(&row{NoteID: n.ID, ID: t.ID}).Updates(map[string]any{
 		"anchor_version": t.Anchor.Version, "anchor_from": t.Anchor.From, "anchor_to": t.Anchor.To,
 		"anchor_gone": false,
