@@ -251,3 +251,24 @@ it('asks before typing or a restored version publishes a section, also right aft
   await question.getByRole('button', { name: 'Edit and show it' }).click()
   await eventually(async () => expect(await bodyNow()).toBe(`Old\n\n${section}`))
 })
+
+it('"Accept all" ends when the person declines to show withheld text', async () => {
+  const ann = await signedUp('Ann')
+  const [{ page }, token] = [ann, await tokenOf(ann.account)]
+  ann.mayComplain(/status of 409 .*\/accept/)
+  const note = await api<Note>(token, 'POST', 'notes', { title: 'Terms', body: '---\nPay: zebrafish\n---\nText' })
+  await api(token, 'POST', `notes/${note.id}/links`, { role: 'viewer' })
+  for (const replacement of ['Hello\n', 'Welcome\n']) {
+    await api(token, 'POST', `notes/${note.id}/threads`, { anchor: { version: 1, from: 0, to: 3 }, replacement })
+  }
+  await page.goto(`./n/${note.id}`)
+  await page
+    .getByRole('button', { name: /comments/i })
+    .first()
+    .click()
+  await page.getByRole('button', { name: 'Accept all' }).click()
+  await page.getByRole('dialog', { name: 'Show withheld text to visitors?' }).waitFor()
+  await page.keyboard.press('Escape')
+  await page.locator('button:enabled', { hasText: 'Accept all' }).waitFor()
+  expect(await page.getByRole('dialog').count()).toBe(0)
+})

@@ -15,7 +15,11 @@ const failure = shallowRef<ApiError>()
 
 const reject = (thread: string) => actions.change((api, note) => api.resolveThread(note, thread, true))
 
-/** Returns the threads that would remove moved words, or none after a failure that the others would have, too. */
+/** Whether the others would fail, too, or the person has declined to publish. */
+const endsAll = ({ status, code }: ApiError) =>
+  status === 409 ? code === 'shows-withheld' : code !== 'thread-not-found'
+
+/** Returns the threads that would remove moved words, or none if it has ended early. */
 async function each(threads: string[], action: (thread: string) => Promise<boolean>): Promise<string[]> {
   const waiting: string[] = []
   for (const thread of threads) {
@@ -23,7 +27,7 @@ async function each(threads: string[], action: (thread: string) => Promise<boole
     const failed = actions.failure.value
     if (failed?.code === 'removes-moved') waiting.push(thread)
     if (failed?.code === 'part-missing') failure.value = failed
-    if (failed && failed.status !== 409 && failed.code !== 'thread-not-found') {
+    if (failed && endsAll(failed)) {
       failure.value = failed
       return []
     }
