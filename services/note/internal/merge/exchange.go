@@ -14,12 +14,14 @@ const maxSought = 50
 var numberOrBox = regexp.MustCompile(`(?m)^[ \t>]*\d+[.)] |` + anyBox)
 
 // lineMarkers matches those of quotes, headings and items. A piece's base lacks them.
-var lineMarkers = regexp.MustCompile(`(?m)^[ \t>]*(?:(?:#+|[-*+]|\d+[.)])[ \t]+)*`)
+var lineMarkers = regexp.MustCompile(`(?m)^(?:[ \t>]|(?:#+|[-*+]|\d+[.)])[ \t])+`)
 
 // exchange has the words of a conflict, in lower case.
 type exchange struct {
 	counts        [3]map[string]int
 	isUntouchedBy [3]bool
+	// bothReplace means that both sides have taken the same word out.
+	bothReplace bool
 	// removed and added are what accepting does to them, in the order of the texts.
 	removed, added []string
 }
@@ -32,6 +34,9 @@ func newExchange(t texts) exchange {
 		e.counts[s] = countWords(words[s])
 		e.isUntouchedBy[s] = slices.Equal(bareFields(text), bareFields(t[base]))
 	}
+	e.bothReplace = slices.ContainsFunc(words[base], func(word string) bool {
+		return e.hasMore(word, base, saved) && e.hasMore(word, base, late)
+	})
 	e.removed, e.added = e.exceeding(words[saved], saved, late), e.exceeding(words[late], late, saved)
 	return e
 }
@@ -74,16 +79,6 @@ func (e exchange) isOtherPlace(word string, mover side) bool {
 		return e.hasMore(word, late, base)
 	}
 	return e.hasMore(word, base, saved)
-}
-
-// isValueOfBoth reports whether the saved side has put a word in place of one that the late side has replaced, too.
-func (e exchange) isValueOfBoth(word string) bool {
-	for old := range e.counts[base] {
-		if e.hasMore(old, base, saved) && e.hasMore(old, base, late) {
-			return e.mover(word) == saved
-		}
-	}
-	return false
 }
 
 func bareFields(text string) []string { return strings.Fields(lineMarkers.ReplaceAllString(text, "")) }

@@ -20,8 +20,8 @@ const (
 // slight matches a word that shows no move by itself, such as "in" or one Chinese character.
 var slight = regexp.MustCompile(`^(?:\p{Ll}{1,2}|\p{Lo}|A|I)$`)
 
-// value matches one word that is no name, such as a date or a status.
-var value = regexp.MustCompile(`^[\p{Nd}\p{Ll}]\S*$`)
+// value matches a date, a time, a short number, or a word in lower case, such as a status.
+var value = regexp.MustCompile(`^(?:\d[\d.,:/-]{0,9}|\p{Ll}+)$`)
 
 // Move has words that accepting a conflict removes, although a side may only have moved them.
 type Move struct {
@@ -106,7 +106,8 @@ func (e exchange) isChance(m Move, words []string) bool {
 	if m.Half != Nowhere {
 		return slight.MatchString(m.Quote) && len(words) < len(e.removed)
 	}
-	return slight.MatchString(m.Quote) || value.MatchString(m.Quote) && e.isValueOfBoth(words[0])
+	isSavedValue := e.bothReplace && e.mover(words[0]) == saved && value.MatchString(m.Quote)
+	return isSavedValue || slight.MatchString(m.Quote)
 }
 
 // movedWords returns those of a conflict by their other place. One that the note has elsewhere, too, must be in most

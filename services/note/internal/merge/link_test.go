@@ -67,6 +67,11 @@ func TestAConflictNamesTheMovedWordsThatItRemovesAndItsOtherHalf(t *testing.T) {
 			"a whole item",
 			"- Go\n- Priya\n\nTue: Ben", "- Go\n- Priya\n\nTue: Ben, Eva", "- Go\n\nTue: Ben, Priya", "0 Priya with 1",
 		},
+		{
+			"an address in place of a value",
+			"We ask tbd today.\n\nB is al@x.org now.", "We ask al@x.org today.\n\nB is Tom now.",
+			"We ask nobody today.\n\nB is al@x.org now.", "0 al@x.org",
+		},
 		{"the number of an item", "1. tea\n2. jam", "1. tea\n2. figs jam", "1. rye\n2. tea", ""},
 	} {
 		if r := mustMerge(c.base, c.late, c.saved); movesIn(r) != c.want {

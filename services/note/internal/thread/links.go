@@ -13,7 +13,7 @@ import (
 type Links struct {
 	// Order is its place among them.
 	Order int `json:"order,omitempty"`
-	// Next is the next part of a conflict that is too long for one suggestion. The last part has the first one.
+	// Next is the next part of a conflict that takes several suggestions. The last part has the first one.
 	Next  ID     `json:"next,omitempty"`
 	Moves []Move `json:"moves,omitempty"`
 }
