@@ -191,6 +191,10 @@ func ordered(siblings []*unit) (result []*unit) {
 			anchor = n.unit
 		}
 		result = append(result, n.unit)
+		if n.unit.isFilledInTwice() {
+			result = append(result, following[n.unit]...)
+			delete(following, n.unit)
+		}
 	}
 	result = append(result, following[anchor]...)
 

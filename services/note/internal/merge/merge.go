@@ -134,6 +134,7 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		followSentences(root, s, at.moves)
 	}
 	separateOrphans(root, at)
+	markContinuations(root)
 	for range maxAttempts {
 		if at.stopped() {
 			return nil

@@ -404,3 +404,19 @@ func TestAFullStopFarFromTheNextLetterStillEndsItsSentence(t *testing.T) {
 		},
 	})
 }
+
+func TestTwoTextsInPlaceOfAPlaceholderAreNotSpliced(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{
+			"sentences",
+			"To come.", "Ann opened. The budget passed.", "Ben spoke of sales. They rose.",
+			"{Ann opened→Ben spoke of sales. They rose}. The budget passed.",
+		},
+		{
+			"paragraphs",
+			"To come.", "Ann opened.\n\nThe budget passed.", "Ben spoke of sales.\n\nThey rose.",
+			"{Ann opened→Ben spoke of sales.\n\nThey rose}.\n\nThe budget passed.",
+		},
+	})
+}

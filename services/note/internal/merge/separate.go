@@ -39,3 +39,19 @@ func separateJoinedItems(root *unit) {
 		}
 	}
 }
+
+// markContinuations suggests what the late side has written behind prose that both have replaced. In the text, it
+// would seem to go on from the saved prose.
+func markContinuations(root *unit) {
+	for _, n := range root.in[late].all() {
+		if !n.unit.isFilledInTwice() {
+			continue
+		}
+		for next := n.next; next != nil && next.kind == n.kind && next.parent == n.parent; next = next.next {
+			if next.unit.in[base] != nil || next.unit.in[saved] != nil {
+				break
+			}
+			next.unfit = true
+		}
+	}
+}

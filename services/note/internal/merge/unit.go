@@ -78,6 +78,14 @@ func (u *unit) isWrittenBelowBy(s side) bool {
 	return slices.ContainsFunc(u.in[s].all(), func(n *node) bool { return n.unit.isWrittenBy(s) })
 }
 
+// isFilledInTwice reports whether both sides have put different prose in place of the unit, as of a placeholder.
+func (u *unit) isFilledInTwice() bool {
+	if !u.isInAll() || !u.in[late].replaced || !u.in[saved].replaced || u.in[late].text == u.in[saved].text {
+		return false
+	}
+	return u.in[late].kind == kindSentence || u.in[late].kind == kindParagraph
+}
+
 // hasNewParentIn reports whether a side has moved the unit to another parent.
 func (u *unit) hasNewParentIn(s side) bool {
 	return u.in[s] != nil && u.in[base] != nil && u.in[s].parent.unit != u.in[base].parent.unit
