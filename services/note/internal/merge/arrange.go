@@ -192,8 +192,9 @@ func ordered(siblings []*unit) (result []*unit) {
 		}
 		result = append(result, n.unit)
 		if n.unit.isFilledInTwice() {
-			result = append(result, following[n.unit]...)
-			delete(following, n.unit)
+			var continuation []*unit
+			continuation, following[n.unit] = cutSuggested(following[n.unit])
+			result = append(result, continuation...)
 		}
 	}
 	result = append(result, following[anchor]...)
@@ -204,6 +205,15 @@ func ordered(siblings []*unit) (result []*unit) {
 		return cmp.Compare(cmp.Or(b.shape().level, block), cmp.Or(a.shape().level, block))
 	})
 	return result
+}
+
+// cutSuggested returns the suggested units at the start of some, and the others.
+func cutSuggested(all []*unit) (first, rest []*unit) {
+	at := slices.IndexFunc(all, func(u *unit) bool { return u.presence != suggested })
+	if at < 0 {
+		return all, nil
+	}
+	return all[:at], all[at:]
 }
 
 // staying returns the units that a side has not moved.

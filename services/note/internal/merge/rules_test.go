@@ -414,9 +414,14 @@ func TestTwoTextsInPlaceOfAPlaceholderAreNotSpliced(t *testing.T) {
 			"{Ann opened→Ben spoke of sales. They rose}. The budget passed.",
 		},
 		{
-			"paragraphs",
-			"To come.", "Ann opened.\n\nThe budget passed.", "Ben spoke of sales.\n\nThey rose.",
-			"{Ann opened→Ben spoke of sales.\n\nThey rose}.\n\nThe budget passed.",
+			"blocks stay behind the saved ones",
+			"To come.", "Ann said:\n\n> We stay.", "Ben said:\n\n> We sell.",
+			"{Ann→Ben} said:\n\n> We stay.\n\n> We sell.",
+		},
+		{
+			"a changed value is no placeholder",
+			"It is fine. It is fine.", "It is fine. It is slow.", "It is fine. It is full. Buy one.",
+			"It is fine. It is {slow→full}. Buy one.",
 		},
 	})
 }

@@ -40,17 +40,15 @@ func separateJoinedItems(root *unit) {
 	}
 }
 
-// markContinuations suggests what the late side has written behind prose that both have replaced. In the text, it
-// would seem to go on from the saved prose.
+// markContinuations suggests the sentences that the late side has added behind one that both have replaced. In the
+// text, they would seem to go on from the saved one.
 func markContinuations(root *unit) {
-	for _, n := range root.in[late].all() {
+	isAdded := func(n *node) bool { return n != nil && n.unit.in[base] == nil && n.unit.in[saved] == nil }
+	for _, n := range root.in[late].children {
 		if !n.unit.isFilledInTwice() {
 			continue
 		}
-		for next := n.next; next != nil && next.kind == n.kind && next.parent == n.parent; next = next.next {
-			if next.unit.in[base] != nil || next.unit.in[saved] != nil {
-				break
-			}
+		for next := n.next; isAdded(next); next = next.next {
 			next.unfit = true
 		}
 	}

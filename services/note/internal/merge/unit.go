@@ -78,12 +78,13 @@ func (u *unit) isWrittenBelowBy(s side) bool {
 	return slices.ContainsFunc(u.in[s].all(), func(n *node) bool { return n.unit.isWrittenBy(s) })
 }
 
-// isFilledInTwice reports whether both sides have put different prose in place of the unit, as of a placeholder.
+// isFilledInTwice reports whether the sides have put different sentences in place of one, as of a placeholder.
 func (u *unit) isFilledInTwice() bool {
-	if !u.isInAll() || !u.in[late].replaced || !u.in[saved].replaced || u.in[late].text == u.in[saved].text {
-		return false
+	replaces := func(s side) bool {
+		return u.in[s].replaced && similarity(wordsIn(u.in[base]), wordsIn(u.in[s])) < keptInPlace
 	}
-	return u.in[late].kind == kindSentence || u.in[late].kind == kindParagraph
+	isSentence := u.isInAll() && u.in[base].kind == kindSentence
+	return isSentence && u.in[late].text != u.in[saved].text && replaces(late) && replaces(saved)
 }
 
 // hasNewParentIn reports whether a side has moved the unit to another parent.
