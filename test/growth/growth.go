@@ -26,16 +26,14 @@ const (
 	maxRatio = 20
 	// noise is the cost below which the ratio tells more about caches than about the code.
 	noise = 10 * time.Millisecond
-	// maxStep is the cost above which a high ratio fails, even if the cost grows in proportion from there.
-	maxStep = 3 * time.Second
 )
 
 // Shape is a text of any size: a start, one piece repeated, another piece repeated, and an end.
 type Shape struct{ Start, First, Second, End string }
 
-// Text returns the text of about this many bytes. Pieces come in pairs, so that a fence is closed at every size.
+// Text returns the text of about this many bytes.
 func (s Shape) Text(size int) string {
-	half := func(piece string) string { return strings.Repeat(piece, size/4/len(piece)*2) }
+	half := func(piece string) string { return strings.Repeat(piece, size/2/len(piece)) }
 	return s.Start + half(s.First) + half(s.Second) + s.End
 }
 
@@ -137,28 +135,15 @@ func measure(read func(string), s Shape) (ratio float64, cost time.Duration) {
 			break
 		}
 	}
-	if ratio > maxRatio && cost < maxStep && isStep(read, s) {
+	if ratio > maxRatio && cost < 20*noise && isStep(cost, costOf(read, s.Text(3*size), 1)) {
 		return 0, cost
 	}
 	return ratio, cost
 }
 
 // isStep reports whether the cost grows in proportion from here. A long text may be read in another way: regexp has a
-// faster engine for short ones, and a diff gives up after so many edits. Four times the size costs 4 times as much,
-// or 16 times if the cost is quadratic. Much less means that a limit hides how it grows.
-func isStep(read func(string), s Shape) bool {
-	cost, ofFourfold := leastCostOf(read, s.Text(size)), leastCostOf(read, s.Text(4*size))
-	return ofFourfold > 2*cost && ofFourfold < 8*cost
-}
-
-func leastCostOf(read func(string), text string) time.Duration {
-	least := time.Duration(math.MaxInt64)
-	for range 3 {
-		runtime.GC()
-		least = min(least, costOf(read, text, 1))
-	}
-	return least
-}
+// faster engine for short ones.
+func isStep(cost, ofTriple time.Duration) bool { return ofTriple > 2*cost && ofTriple < 5*cost }
 
 // costOf returns the mean of some calls. It leaves out the garbage collector, which small texts never start.
 func costOf(read func(string), text string, calls int) time.Duration {
