@@ -62,7 +62,7 @@ func (d *difference) replaceLines(before, after []string) {
 type Match struct{ Before, After int }
 
 // Matches returns the items that two lists of lines or words have in common, in order. Like Between, it
-// finds fewer than it could in very long lists with many equal items.
+// finds fewer than it could in very long lists with many equal items and many changes.
 func Matches(before, after []string) []Match {
 	return appendMatches(nil, before, after, Match{}, maxDepth)
 }
@@ -167,11 +167,11 @@ func inOrder(pairs []Match) []Match {
 	return selected
 }
 
-// commonLines returns the longest common subsequence, or nothing if that takes more than maxCells.
+// commonLines returns the longest common subsequence, or nothing if the lists are long and differ much.
 func commonLines(before, after []string) []Match {
 	width := len(after) + 1
 	if len(before)*width > maxCells {
-		return nil
+		return commonAfterFewEdits(before, after)
 	}
 	// longest[i*width+j] is the length of the subsequence for before[i:] and after[j:].
 	longest := make([]int32, (len(before)+1)*width)
