@@ -65,6 +65,29 @@ func TestTwoEditsThatPublishTextOnlyTogetherAreAConflict(t *testing.T) {
 	}
 }
 
+func TestAConflictWithoutThePartThatWithholdsTheRestIsPublishedOnlyIfThePersonAgrees(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	const base = "```base\nfilters: x\n```\n"
+	id := a.writes("", "Page", base)
+	a.publishes(id)
+	a.replaces(id, publicText)
+	view := strings.Replace(base, "x", strings.Repeat("a ", 10_000)+marker, 1)
+	edits := []args{{"key": "late", "change": textedit.Between(base, view)}}
+	var merged struct{ Conflicts []struct{ ThreadID string } }
+	late := args{"version": 1, "base": base, "edits": edits}
+	_, err := a.ann.Do(a.ctx(), http.MethodPost, noteAt(id, "/changes/merge"), nil, late, &merged)
+	a.must(err)
+	a.tell(a.ann, http.MethodDelete, noteAt(id, "/threads/"+merged.Conflicts[0].ThreadID), nil)
+
+	accept := noteAt(id, "/threads/"+merged.Conflicts[1].ThreadID+"/accept")
+	_, err = a.ann.Do(a.ctx(), http.MethodPost, accept, http.Header{"Skip-Missing": {"true"}}, nil, nil)
+
+	if !strings.Contains(fmt.Sprint(err), "409 shows-withheld") {
+		t.Errorf("accepting the rest is answered with %v", err)
+	}
+}
+
 func TestAnEditThatHasMissedAnotherIsNotTornIntoThePublicText(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)

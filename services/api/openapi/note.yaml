@@ -570,6 +570,10 @@ paths:
           in: header
           description: Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
           schema: { type: boolean }
+        - name: Skip-Missing
+          in: header
+          description: Accepts a suggestion without its rejected, deleted and outdated parts. Otherwise 409 `part-missing`.
+          schema: { type: boolean }
       responses:
         "200":
           description: The thread.

@@ -84,7 +84,7 @@ func TestMovedWordsThatSomebodyHasTypedInTheirNewPlaceNeedNoAgreement(t *testing
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
 	n, removal, addition := ann.movesPriya()
-	ann.do("DELETE", addition, nil).Want(http.StatusNoContent)
+	ann.do("PATCH", addition, map[string]any{"resolved": true}).Want(http.StatusOK)
 	ann.retypes(n.Id, "Eva", "Eva, Priya")
 	ann.do("POST", removal+"/accept", nil).Want(http.StatusOK)
 	if text := ann.reads(n.Id).Body; text != "Mon: Ann\r\nTue: Ben, Eva, Priya" {
@@ -92,7 +92,40 @@ func TestMovedWordsThatSomebodyHasTypedInTheirNewPlaceNeedNoAgreement(t *testing
 	}
 }
 
-func TestThePartsOfALongConflictAreAcceptedAllOrNone(t *testing.T) {
+func TestMovedWordsThatSomebodyHasWrittenElsewhereStillNeedAgreement(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	for _, elsewhere := range [][2]string{{"Eva", "Eva\nWed: Ben, Eva, Priya"}, {"Mon", "Ask Priya.\n\nMon"}} {
+		n, removal, addition := ann.movesPriya()
+		ann.retypes(n.Id, elsewhere[0], elsewhere[1])
+		ann.do("PATCH", addition, map[string]any{"resolved": true}).Want(http.StatusOK)
+		ann.do("POST", removal+"/accept", nil).Problem(http.StatusConflict, "removes-moved")
+		ann.do("DELETE", addition, nil).Want(http.StatusNoContent)
+		ann.do("POST", removal+"/accept", nil).Problem(http.StatusConflict, "removes-moved")
+	}
+}
+
+func TestTheRestOfALongConflictIsAcceptedIfThePersonAgrees(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n, long := ann.writes("Rota", "Tue: Ben"), fmt.Sprint("Tue: ", rand.Perm(12_000))
+	ann.retypes(n.Id, "Ben", "Eva")
+	parts := ann.merges(n.Id, lateChange(n, long)).Conflicts
+	want := long
+	for _, i := range []int{1, 3} {
+		ann.do("DELETE", threads(n.Id)+"/"+parts[i].ThreadId, nil).Want(http.StatusNoContent)
+		want = strings.Replace(want, parts[i].Late, "", 1)
+	}
+	third := threads(n.Id) + "/" + parts[2].ThreadId
+	ann.do("POST", third+"/accept", nil).Problem(http.StatusConflict, "part-missing")
+	agreed := []header{{"Skip-Missing", "true"}, {"Show-Withheld", "true"}}
+	ann.do("POST", third+"/accept", nil, agreed...).Want(http.StatusOK)
+	if text := ann.reads(n.Id).Body; text != want {
+		t.Errorf("the text has %d of %d bytes, or another order", len(text), len(want))
+	}
+}
+
+func TestThePartsOfALongConflictAreAcceptedTogether(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
 	n, long := ann.writes("Rota", "Tue: Ben"), fmt.Sprint("Tue: ", rand.Perm(8000))

@@ -45,6 +45,13 @@ export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
 export type TaskFilter = Pick<NonNullable<ListTasksData['query']>, 'person' | 'below' | 'done'>
 export type TaskDays = Pick<NonNullable<ListTasksData['query']>, 'dueFrom' | 'dueTo' | 'undated'>
 
+/** What a person has agreed to, to accept a suggestion. */
+export interface Agreed {
+  removeMoved?: true
+  skipMissing?: true
+  showWithheld?: true
+}
+
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
 const agreement = (showWithheld = false): Record<string, string> => (showWithheld ? { 'Show-Withheld': 'true' } : {})
@@ -165,10 +172,14 @@ export function notesApi(send: Send) {
       send<Thread>(`${at(id)}/threads`, { method: 'POST', body: thread }),
     resolveThread: (id: string, thread: string, resolved: boolean) =>
       send<Thread>(`${at(id)}/threads/${thread}`, { method: 'PATCH', body: { resolved } }),
-    acceptSuggestion: (id: string, thread: string, agreed: { removeMoved?: true; showWithheld?: true }) =>
+    acceptSuggestion: (id: string, thread: string, agreed: Agreed) =>
       send<Thread>(`${at(id)}/threads/${thread}/accept`, {
         method: 'POST',
-        headers: { ...agreement(agreed.showWithheld), ...(agreed.removeMoved && { 'Remove-Moved': 'true' }) },
+        headers: {
+          ...agreement(agreed.showWithheld),
+          ...(agreed.removeMoved && { 'Remove-Moved': 'true' }),
+          ...(agreed.skipMissing && { 'Skip-Missing': 'true' }),
+        },
       }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
     reply: (id: string, thread: string, comment: { id: string; body: string }) =>

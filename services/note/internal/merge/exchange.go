@@ -20,8 +20,6 @@ var lineMarkers = regexp.MustCompile(`(?m)^(?:[ \t>]|(?:#+|[-*+]|\d+[.)])[ \t])+
 type exchange struct {
 	counts        [3]map[string]int
 	isUntouchedBy [3]bool
-	// bothReplace means that both sides have taken the same word out.
-	bothReplace bool
 	// removed and added are what accepting does to them, in the order of the texts.
 	removed, added []string
 }
@@ -34,9 +32,6 @@ func newExchange(t texts) exchange {
 		e.counts[s] = countWords(words[s])
 		e.isUntouchedBy[s] = slices.Equal(bareFields(text), bareFields(t[base]))
 	}
-	e.bothReplace = slices.ContainsFunc(words[base], func(word string) bool {
-		return e.hasMore(word, base, saved) && e.hasMore(word, base, late)
-	})
 	e.removed, e.added = e.exceeding(words[saved], saved, late), e.exceeding(words[late], late, saved)
 	return e
 }

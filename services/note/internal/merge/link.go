@@ -17,35 +17,36 @@ const (
 	maxKept = 20
 )
 
-// slight matches a word that shows no move by itself, such as "in" or one Chinese character.
+// slight matches a word that shows no move if the note has it elsewhere, too, such as "in" or one Chinese character.
 var slight = regexp.MustCompile(`^(?:\p{Ll}{1,2}|\p{Lo}|A|I)$`)
-
-// value matches a date, a time, a short number, or a word in lower case, such as a status.
-var value = regexp.MustCompile(`^(?:\d[\d.,:/-]{0,9}|\p{Ll}+)$`)
 
 // Move has words that accepting a conflict removes, although a side may only have moved them.
 type Move struct {
 	// Quote reaches from the first of them to the last.
 	Quote string
 	Kept  Kept
-	// Half is the index of the conflict with their other place, if one of the two is there only because of this move.
-	// Otherwise it is Nowhere: two conflicts of their own may share a word by chance.
-	Half int
+	// To is the index of the conflict that puts them in their other place, or Nowhere.
+	To int
+	// IsHalf means that one of the two conflicts is there only because of this move. Two conflicts of their own may
+	// share a word by chance.
+	IsHalf bool
 }
 
 // Kept says how often a note has some words at least, as long as they are only moved. The JSON is how it is stored.
 type Kept map[string]int
 
-// LostBetween returns the indexes of those that a change of a text leaves too few of.
-func LostBetween(before, after string, all []Kept) (lost []int) {
+// LostBetween returns the indexes of those that a change of a text leaves too few of, or removes without having them in
+// their other place. otherPlace returns the text of that after the change.
+func LostBetween(before, after string, all []Kept, otherPlace func(index int) string) (lost []int) {
 	sought := Kept{}
 	for _, kept := range all {
 		maps.Copy(sought, kept)
 	}
 	had, has := countSought(before, sought), countSought(after, sought)
 	for i, kept := range all {
+		placed := sync.OnceValue(func() map[string]int { return countSought(otherPlace(i), kept) })
 		for word, count := range kept {
-			if has[word] < min(count, had[word]) {
+			if has[word] < had[word] && (has[word] < count || placed()[word] == 0) {
 				lost = append(lost, i)
 				break
 			}
@@ -90,24 +91,14 @@ func (l *linker) movesOf(from int, text string) (all []Move) {
 	moved := l.movedWords(from, given)
 	quotes := sync.OnceValue(func() quoter { return newQuoter(text) })
 	for _, to := range slices.Sorted(maps.Keys(moved)) {
-		m := Move{Quote: quotes().quote(moved[to]), Kept: l.kept(moved[to]), Half: Nowhere}
-		if l.areHalves(from, to, given) {
-			m.Half = to
-		}
-		if !l.all[from].isChance(m, moved[to]) {
+		words := moved[to]
+		m := Move{Quote: quotes().quote(words), Kept: l.kept(words), To: to, IsHalf: l.areHalves(from, to, given)}
+		isWholeHalf := m.IsHalf && len(words) == len(l.all[from].removed)
+		if isWholeHalf || !slight.MatchString(m.Quote) || slices.ContainsFunc(words, l.wouldVanish) {
 			all = append(all, m)
 		}
 	}
 	return all
-}
-
-// isChance reports whether a move is only a slight word, or the value of an ordinary conflict.
-func (e exchange) isChance(m Move, words []string) bool {
-	if m.Half != Nowhere {
-		return slight.MatchString(m.Quote) && len(words) < len(e.removed)
-	}
-	isSavedValue := e.bothReplace && e.mover(words[0]) == saved && value.MatchString(m.Quote)
-	return isSavedValue || slight.MatchString(m.Quote)
 }
 
 // movedWords returns those of a conflict by their other place. One that the note has elsewhere, too, must be in most

@@ -18,8 +18,8 @@ func movesIn(r merge.Result) string {
 	for i, c := range r.Conflicts {
 		for _, m := range c.Moves {
 			move := fmt.Sprint(i, " ", m.Quote)
-			if m.Half != merge.Nowhere {
-				move += fmt.Sprint(" with ", m.Half)
+			if m.IsHalf {
+				move += fmt.Sprint(" with ", m.To)
 			}
 			all = append(all, move)
 		}
@@ -53,11 +53,18 @@ func TestAConflictNamesTheMovedWordsThatItRemovesAndItsOtherHalf(t *testing.T) {
 			"A: open\nB: late\nC: open", "A: open now\nB: done\nC: open", "A: late\nB: open\nC: open", "",
 		},
 		{
-			"a slight word",
+			"a slight word that the note would lose",
 			"Ann books a room.\n\nIt is 50.", "Ann books a hall.\n\nIt is 80.",
-			"Ann books two rooms.\n\nIt is 50 a day.", "",
+			"Ann books two rooms.\n\nIt is 50 a day.", "0 a",
 		},
-		{"a shifted schedule", "A: 09:00\nB: 10:00", "A: 10:00\nB: 11:00", "A: 09:30\nB: 10:00", ""},
+		{
+			"a slight word that is elsewhere, too",
+			"Pay in cash.\n\nLog in now.\n\nIt is 50.", "Pay in cash.\n\nLog in today.\n\nIt is 80.",
+			"Pay in cash.\n\nLog now.\n\nIt is 50 in all.", "",
+		},
+		{"a shifted schedule", "A: 09:00\nB: 10:00", "A: 10:00\nB: 11:00", "A: 09:30\nB: 10:00", "0 10:00"},
+		{"a status", "A: open\nB: paid", "A: paid\nB: void", "A: late\nB: paid", "0 paid"},
+		{"a name of one character", "A: 王\nB: 林", "A: 林\nB: 李", "A: 張\nB: 林", "0 林"},
 		{
 			"from a task that is ticked meanwhile",
 			"- [ ] Buy milk, bread\n- [ ] Buy nails", "- [x] Buy milk, bread\n- [ ] Buy nails, glue",
@@ -107,7 +114,8 @@ func TestTheMovesOfAcceptedConflictsNoticeIfANameThatBothSidesHaveKeptIsLost(t *
 		text := accepted(t, chosen)
 		isLost := func(w string) bool { return strings.Contains(lateText, w) && !strings.Contains(text, w) }
 		loses := slices.ContainsFunc(word.FindAllString(savedText, -1), isLost)
-		if loses && len(merge.LostBetween(r.Text, text, kept)) == 0 {
+		anywhere := func(int) string { return text }
+		if loses && len(merge.LostBetween(r.Text, text, kept, anywhere)) == 0 {
 			t.Fatalf("seed %d: %q loses a word of %q in silence", seed, shown(t, chosen), lateText)
 		}
 	}

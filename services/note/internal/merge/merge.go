@@ -11,7 +11,7 @@
 //   - If a side has moved words into a conflict, or the late side out of one, the other half of that move is a
 //     conflict, too. No word that the late side has moved into a conflict leaves the result, except a filler.
 //   - If accepting some conflicts would take a word that both sides have kept out of the note, one of them has a
-//     Move for it, unless it is a slight word, or a value that both have replaced.
+//     Move for it, unless it is a filler.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.

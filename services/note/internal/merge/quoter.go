@@ -1,13 +1,9 @@
 package merge
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 )
-
-// linkText matches an inline link. Its group is the text.
-var linkText = regexp.MustCompile(`\[([^\[\]]*)\]\([^()\s]+\)`)
 
 // quoter has the tokens of a text without the addresses of its links, and the index of the first of each.
 type quoter struct {
@@ -16,7 +12,7 @@ type quoter struct {
 }
 
 func newQuoter(text string) quoter {
-	q := quoter{split(linkText.ReplaceAllString(text, "$1")), map[string]int{}}
+	q := quoter{split(link.ReplaceAllString(text, "$1")), map[string]int{}}
 	for at, token := range slices.Backward(q.tokens) {
 		q.places[strings.ToLower(token)] = at
 	}

@@ -27,8 +27,8 @@ type Result struct {
 type Conflict struct {
 	From, To    int
 	Saved, Late string
-	// Next is the index of the next part of a divided conflict. The last or only part has that of the first.
-	Next int
+	// First and Next are the indexes of parts of the same conflict. After the last or only part comes the first one.
+	First, Next int
 	// Moves are in the first part.
 	Moves []Move
 }
@@ -68,7 +68,7 @@ func (r Result) AsConflict() Result {
 		return resultOf(conflict(t), r.from)
 	}
 	for i := range one.Conflicts {
-		one.Conflicts[i].Next = (i + 1) % len(one.Conflicts)
+		one.Conflicts[i].First, one.Conflicts[i].Next = 0, (i+1)%len(one.Conflicts)
 	}
 	return one
 }
@@ -95,8 +95,8 @@ func resultOf(all []piece, from texts) Result {
 	l := newLinker(conflicts, texts{from[base], from[late], r.Text})
 	for i, first := range firstParts {
 		for _, m := range l.movesOf(i, conflicts[i][saved]) {
-			if m.Half != Nowhere {
-				m.Half = firstParts[m.Half]
+			if m.To != Nowhere {
+				m.To = firstParts[m.To]
 			}
 			r.Conflicts[first].Moves = append(r.Conflicts[first].Moves, m)
 		}
@@ -116,7 +116,7 @@ func (r *Result) addParts(at int, t texts) {
 	}
 	first := len(r.Conflicts)
 	for len(theirs) > 0 || len(ours) > 0 {
-		c := Conflict{From: at, Next: len(r.Conflicts) + 1}
+		c := Conflict{From: at, First: first, Next: len(r.Conflicts) + 1}
 		c.Saved, theirs = cutTokens(theirs)
 		c.Late, ours = cutTokens(ours)
 		at += edit.Length(c.Saved)

@@ -41,14 +41,22 @@ func separateJoinedItems(root *unit) {
 }
 
 // markContinuations suggests the sentences that the late side has added behind one that both have replaced. In the
-// text, they would seem to go on from the saved one.
+// text, they would seem to go on from the saved one. More than one suggestion takes are saved, as paragraphs are.
 func markContinuations(root *unit) {
 	isAdded := func(n *node) bool { return n != nil && n.unit.in[base] == nil && n.unit.in[saved] == nil }
 	for _, n := range root.in[late].children {
 		if !n.unit.isFilledInTwice() {
 			continue
 		}
+		var added []*node
+		length := 0
 		for next := n.next; isAdded(next); next = next.next {
+			added, length = append(added, next), length+len(next.gap)+len(next.text)
+		}
+		if length > longConflict {
+			continue
+		}
+		for _, next := range added {
 			next.unfit = true
 		}
 	}

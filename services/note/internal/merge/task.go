@@ -17,8 +17,8 @@ const (
 
 var leadingBox = regexp.MustCompile(`^` + anyBox + ` `)
 
-// link matches an inline link. Its group is the address.
-var link = regexp.MustCompile(`\[[^\[\]]*\]\(([^()\s]+)\)`)
+// link matches an inline link. Its groups are the text and the address.
+var link = regexp.MustCompile(`\[([^\[\]]*)\]\(([^()\s]+)\)`)
 
 // task is the first paragraph of a task, and its parts as Markdown.
 type task struct {
@@ -57,7 +57,7 @@ func parseTask(text string) (t task, ok bool) {
 
 func mentionsIn(text string) (all []string) {
 	for _, found := range link.FindAllStringSubmatch(text, -1) {
-		if markdown.TargetOf(found[1]).Kind == markdown.Person {
+		if markdown.TargetOf(found[2]).Kind == markdown.Person {
 			all = append(all, found[0])
 		}
 	}

@@ -79,7 +79,8 @@ func (a *API) AcceptSuggestion(ctx context.Context, r noterest.AcceptSuggestionR
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.Threads.Accept(ctx, actor, id, threadID, r.Params.RemoveMoved != nil && *r.Params.RemoveMoved)
+	agreed := thread.Agreed{RemoveMoved: valueOf(r.Params.RemoveMoved), SkipMissing: valueOf(r.Params.SkipMissing)}
+	t, err := a.Threads.Accept(ctx, actor, id, threadID, agreed)
 	if moved, ok := errors.AsType[*thread.MovedWordsError](err); ok {
 		return nil, movedWordsProblem{moved}
 	}

@@ -15,12 +15,21 @@ import (
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/typing"
+	"noteworks.dev/services/note/internal/withheld"
 )
 
-// Accept makes the edit that a thread suggests, and resolves the thread. It does the same for its companions. If
-// moved words would leave the note, it fails without mayRemoveMoved. A second call changes nothing.
+// Agreed says what a person has been asked about, and accepts.
+type Agreed struct {
+	// RemoveMoved allows that moved words leave the note.
+	RemoveMoved bool
+	// SkipMissing allows that a conflict is accepted without its rejected, deleted and outdated parts.
+	SkipMissing bool
+}
+
+// Accept makes the edit that a thread suggests, and resolves the thread. It does the same for its companions. A second
+// call changes nothing.
 func (s Threads) Accept(
-	ctx context.Context, actor note.Actor, id note.ID, thread ID, mayRemoveMoved bool,
+	ctx context.Context, actor note.Actor, id note.ID, thread ID, agreed Agreed,
 ) (t Thread, err error) {
 	_, err = typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (_ *typing.Amendment, err error) {
 		if t, err = readOne(tx, &n.Note, thread); err != nil {
@@ -36,17 +45,24 @@ func (s Threads) Accept(
 		case t.Suggestion.Outdated:
 			return nil, ErrWordsChanged()
 		}
-		all, err := t.withCompanions(tx, &n.Note)
+		linked, err := t.siblings(tx, &n.Note)
 		if err != nil {
 			return nil, err
 		}
-		text := edit.PlainBreaks(n.Body)
+		parts, isWhole := linked.parts(&t)
+		if !isWhole && !agreed.SkipMissing {
+			return nil, errPartMissing()
+		}
+		all, text := linked.withCompanions(parts), edit.PlainBreaks(n.Body)
 		edited, err := replaceAll(text, all)
-		if err == nil && !mayRemoveMoved {
-			err = checkMoves(text, edited, all)
+		if err == nil && !agreed.RemoveMoved {
+			err = linked.checkMoves(text, edited, all)
 		}
 		if err != nil {
 			return nil, err
+		}
+		if !isWhole && !actor.MayShowWithheld { // the missing part may be what withholds the others
+			return nil, withheld.ErrWouldShow
 		}
 		return s.acceptAll(tx, actor.Workspace, n, all, edited)
 	})

@@ -5,7 +5,7 @@ import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import type { EditSession } from '@/data/saving/session'
-import { useThreadActions } from './actions'
+import { needsAgreement, useThreadActions } from './actions'
 
 /** Accepts or rejects the suggestions that are there at the click. Outdated ones stay when the others are accepted. */
 const props = defineProps<{ note: Note; session: EditSession; pending: Thread[] }>()
@@ -19,15 +19,14 @@ const reject = (thread: string) => actions.change((api, note) => api.resolveThre
 const endsAll = ({ status, code }: ApiError) =>
   status === 409 ? code === 'shows-withheld' : code !== 'thread-not-found'
 
-/** Returns the threads that would remove moved words, or none if it has ended early. */
+/** Returns the threads that need the person's agreement, or none if it has ended early. */
 async function each(threads: string[], action: (thread: string) => Promise<boolean>): Promise<string[]> {
   const waiting: string[] = []
   for (const thread of threads) {
-    await action(thread)
-    const failed = actions.failure.value
-    if (failed?.code === 'removes-moved') waiting.push(thread)
-    if (failed?.code === 'part-missing') failure.value = failed
-    if (failed && endsAll(failed)) {
+    if (await action(thread)) continue
+    const failed = actions.failure.value // none if the person has cancelled a question
+    if (needsAgreement(failed)) waiting.push(thread)
+    if (!failed || endsAll(failed)) {
       failure.value = failed
       return []
     }
@@ -35,9 +34,9 @@ async function each(threads: string[], action: (thread: string) => Promise<boole
   return waiting
 }
 
-/** The question about moved words comes last, because another suggestion may put them back. */
+/** The questions come last, because another suggestion may put moved words back. */
 async function acceptAll(threads: string[]): Promise<void> {
-  const waiting = await each(threads, actions.acceptUnlessMoved)
+  const waiting = await each(threads, actions.acceptIfWhole)
   if (waiting.length < threads.length) await acceptAll(waiting.reverse()) // a chain of moves begins at its end
   else await each(waiting, actions.accept)
 }

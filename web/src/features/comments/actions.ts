@@ -1,6 +1,7 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { nextTick, ref, shallowRef } from 'vue'
 import type { Thread } from '@/api/gen/note'
+import type { Agreed } from '@/api/notes'
 import type { ApiError } from '@/api/problem'
 import { t } from '@/i18n'
 import { apiErrorOf } from '@/ui/failure'
@@ -17,6 +18,15 @@ const questionAboutMoved = ({ moved = [] }: ApiError): Question => ({
   body: t('suggestions.moved.body', { words: moved.slice(0, 3).join(' … ') }),
   confirm: t('suggestions.moved.confirm'),
 })
+
+const questionAboutParts = (): Question => ({
+  title: t('suggestions.parts.title'),
+  body: t('suggestions.parts.body'),
+  confirm: t('suggestions.parts.confirm'),
+})
+
+/** Whether a suggestion can still be accepted if the person agrees to what the refusal says. */
+export const needsAgreement = (refusal?: ApiError) => refusal?.code === 'removes-moved' || refusal?.code === 'part-missing'
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {
@@ -51,20 +61,24 @@ export function useThreadActions(noteId: () => string) {
       edit((all) => withThread(all, thread))
     })
 
-  const requestAccept = (note: string, thread: string, removeMoved?: true) =>
-    askingBeforeShowing((showWithheld) => notes.acceptSuggestion(note, thread, { removeMoved, showWithheld }))
+  const requestAccept = (note: string, thread: string, agreed?: Agreed) =>
+    askingBeforeShowing((showWithheld) => notes.acceptSuggestion(note, thread, { ...agreed, showWithheld }))
 
-  /** Fails with `removes-moved` where `accept` would ask. */
-  const acceptUnlessMoved = (thread: string) => change((_, note) => requestAccept(note, thread))
+  /** Fails where `accept` would ask about moved words or missing parts. */
+  const acceptIfWhole = (thread: string) => change((_, note) => requestAccept(note, thread))
 
   /** `typed` settles when the person's own edits are saved. */
   async function accept(thread: string, typed?: Promise<unknown>): Promise<boolean> {
     const button = document.activeElement
     const accepted = await change(async (_, note) => {
       await typed
-      return askingOn('removes-moved', questionAboutMoved, (agrees) => requestAccept(note, thread, agrees))
+      return askingOn('part-missing', questionAboutParts, (skipMissing) =>
+        askingOn('removes-moved', questionAboutMoved, (removeMoved) =>
+          requestAccept(note, thread, { skipMissing, removeMoved }),
+        ),
+      )
     })
-    if (failure.value?.code !== 'removes-moved') return accepted
+    if (!needsAgreement(failure.value)) return accepted
     failure.value = undefined // the person has declined
     await nextTick()
     if (button instanceof HTMLElement) button.focus()
@@ -99,5 +113,5 @@ export function useThreadActions(noteId: () => string) {
     return sent
   }
 
-  return { busy, failure, change, accept, acceptUnlessMoved, removeThread, removeComment, send }
+  return { busy, failure, change, accept, acceptIfWhole, removeThread, removeComment, send }
 }

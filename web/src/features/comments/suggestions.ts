@@ -8,7 +8,7 @@ import type { useAnchors } from './anchors'
 /** Whether a thread is a suggestion that nobody has accepted or rejected. */
 export const isPending = ({ replacement, accepted, resolvedAt }: Thread) => replacement !== undefined && !accepted && !resolvedAt
 
-/** The other suggestions that are accepted with one: the halves of its moves, and the parts of a long conflict. */
+/** The other suggestions that are accepted with one: the halves of its moves, and the parts of its conflict. */
 export function companionsOf(thread: Thread, threads: readonly Thread[]): Thread[] {
   const open = new Map(threads.filter((one) => isPending(one) && !one.outdated).map((one) => [one.id, one]))
   open.delete(thread.id)

@@ -1432,6 +1432,9 @@ type AcceptSuggestionParams struct {
 
 	// RemoveMoved Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
 	RemoveMoved *bool `json:"Remove-Moved,omitempty"`
+
+	// SkipMissing Accepts a suggestion without its rejected, deleted and outdated parts. Otherwise 409 `part-missing`.
+	SkipMissing *bool `json:"Skip-Missing,omitempty"`
 }
 
 // ListNotificationsParams defines parameters for ListNotifications.
@@ -3958,6 +3961,25 @@ func (siw *ServerInterfaceWrapper) AcceptSuggestion(c *gin.Context) {
 		}
 
 		params.RemoveMoved = &RemoveMoved
+
+	}
+
+	// ------------- Optional header parameter "Skip-Missing" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Skip-Missing")]; found {
+		var SkipMissing bool
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Skip-Missing, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Skip-Missing", valueList[0], &SkipMissing, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Skip-Missing: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.SkipMissing = &SkipMissing
 
 	}
 

@@ -2412,6 +2412,10 @@ export type AcceptSuggestionData = {
          * Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
          */
         'Remove-Moved'?: boolean;
+        /**
+         * Accepts a suggestion without its rejected, deleted and outdated parts. Otherwise 409 `part-missing`.
+         */
+        'Skip-Missing'?: boolean;
     };
     path: {
         id: string;
