@@ -24,7 +24,7 @@ func commonAfterFewEdits(before, after []string) []Match {
 	furthest := []*snake{follow(nil, Match{})} // by the number of insertions
 	for range maxEdits + 1 {
 		for _, s := range furthest {
-			if s.to.Before >= len(before) && s.to.After >= len(after) {
+			if s.to.Before >= len(before) && s.to.After >= len(after) { // a path can go on beyond an end
 				return s.matches()
 			}
 		}

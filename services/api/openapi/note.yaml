@@ -572,7 +572,7 @@ paths:
           schema: { type: boolean }
         - name: Skip-Missing
           in: header
-          description: Accepts a suggestion without its rejected, deleted and outdated parts. Otherwise 409 `part-missing`.
+          description: Accepts a suggestion without its resolved, deleted and outdated parts. Otherwise 409 `part-missing`.
           schema: { type: boolean }
       responses:
         "200":

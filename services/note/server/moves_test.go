@@ -105,6 +105,9 @@ func TestMovedWordsThatSomebodyHasWrittenElsewhereStillNeedAgreement(t *testing.
 	}
 }
 
+// withoutMissing also agrees to publishing, because the user service of these tests knows no links.
+func withoutMissing() []header { return []header{{"Skip-Missing", "true"}, {"Show-Withheld", "true"}} }
+
 func TestTheRestOfALongConflictIsAcceptedIfThePersonAgrees(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
@@ -118,11 +121,24 @@ func TestTheRestOfALongConflictIsAcceptedIfThePersonAgrees(t *testing.T) {
 	}
 	third := threads(n.Id) + "/" + parts[2].ThreadId
 	ann.do("POST", third+"/accept", nil).Problem(http.StatusConflict, "part-missing")
-	agreed := []header{{"Skip-Missing", "true"}, {"Show-Withheld", "true"}}
-	ann.do("POST", third+"/accept", nil, agreed...).Want(http.StatusOK)
+	ann.do("POST", third+"/accept", nil, withoutMissing()...).Want(http.StatusOK)
 	if text := ann.reads(n.Id).Body; text != want {
 		t.Errorf("the text has %d of %d bytes, or another order", len(text), len(want))
 	}
+}
+
+func TestAReopenedPartIsNoWholeConflict(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Rota", "Tue: Ben")
+	ann.retypes(n.Id, "Ben", "Eva")
+	parts := ann.merges(n.Id, lateChange(n, fmt.Sprint("Tue: ", rand.Perm(3000)))).Conflicts
+	first, second := threads(n.Id)+"/"+parts[0].ThreadId, threads(n.Id)+"/"+parts[1].ThreadId
+	ann.do("PATCH", second, map[string]any{"resolved": true}).Want(http.StatusOK)
+	ann.do("POST", first+"/accept", nil, withoutMissing()...).Want(http.StatusOK)
+	ann.retypes(n.Id, parts[0].Late, "Eva")
+	ann.do("PATCH", second, map[string]any{"resolved": false}).Want(http.StatusOK)
+	ann.do("POST", second+"/accept", nil).Problem(http.StatusConflict, "part-missing")
 }
 
 func TestThePartsOfALongConflictAreAcceptedTogether(t *testing.T) {

@@ -46,7 +46,8 @@ func LostBetween(before, after string, all []Kept, otherPlace func(index int) st
 	for i, kept := range all {
 		placed := sync.OnceValue(func() map[string]int { return countSought(otherPlace(i), kept) })
 		for word, count := range kept {
-			if has[word] < had[word] && (has[word] < count || placed()[word] == 0) {
+			isRemoved, areTooFew := has[word] < had[word], has[word] < count
+			if isRemoved && (areTooFew || placed()[word] == 0) {
 				lost = append(lost, i)
 				break
 			}

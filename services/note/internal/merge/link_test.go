@@ -121,6 +121,19 @@ func TestTheMovesOfAcceptedConflictsNoticeIfANameThatBothSidesHaveKeptIsLost(t *
 	}
 }
 
+func TestAMoveIsInThePartOfALongConflictThatHasItsWords(t *testing.T) {
+	t.Parallel()
+	const rota = "Mon: Ann, Priya\n\nTue: Ben"
+	moved := "Mon: Ann\n\nTue: Ben, " + strings.Repeat("Eva ", 3000) + "Priya"
+	changed := strings.Replace(rota, "Ben", "Zoe", 1)
+	if got := movesIn(mustMerge(rota, changed, moved)); got != "2 Priya with 0" {
+		t.Errorf("a saved move is %q", got)
+	}
+	if got := movesIn(mustMerge(rota, moved, changed)); got != "0 Priya with 2" {
+		t.Errorf("a late move is %q", got)
+	}
+}
+
 func TestAResultAsAConflictHasWhatWasMergedAndWhatWasSuggested(t *testing.T) {
 	t.Parallel()
 	r := mustMerge("Pay 100.\n\nCall Ann.", "Pay 150.\n\nCall Ben.", "Pay 120.\n\nCall Ann.").AsConflict()

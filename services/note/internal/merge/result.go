@@ -29,8 +29,7 @@ type Conflict struct {
 	Saved, Late string
 	// First and Next are the indexes of parts of the same conflict. After the last or only part comes the first one.
 	First, Next int
-	// Moves are in the first part.
-	Moves []Move
+	Moves       []Move
 }
 
 // piece is a part of the result, and what the late side has in its place. If they differ, it is a conflict.
@@ -77,7 +76,7 @@ func (r Result) AsConflict() Result {
 func resultOf(all []piece, from texts) Result {
 	r := Result{Text: joined(all, savedOf), accepted: joined(all, lateOf), from: from}
 	var conflicts []texts
-	var firstParts []int
+	var parts []partIndex
 	at, start := 0, 0
 	for end := range len(all) + 1 {
 		if end < len(all) && (all[end].text != all[end].late || all[end].text == "") {
@@ -86,19 +85,22 @@ func resultOf(all []piece, from texts) Result {
 		differing := all[start:end]
 		t := texts{joined(differing, baseOf), joined(differing, lateOf), joined(differing, savedOf)}
 		if t[saved] != t[late] {
-			conflicts, firstParts = append(conflicts, t), append(firstParts, len(r.Conflicts))
+			first := len(r.Conflicts)
 			r.addParts(at, t)
+			conflicts, parts = append(conflicts, t), append(parts, newPartIndex(r.Conflicts[first:]))
 		}
 		start = min(end+1, len(all))
 		at += edit.Length(t[saved]) + edit.Length(joined(all[end:start], savedOf))
 	}
 	l := newLinker(conflicts, texts{from[base], from[late], r.Text})
-	for i, first := range firstParts {
+	for i, own := range parts {
 		for _, m := range l.movesOf(i, conflicts[i][saved]) {
 			if m.To != Nowhere {
-				m.To = firstParts[m.To]
+				m.To = parts[m.To].with(m.Kept, late)[0]
 			}
-			r.Conflicts[first].Moves = append(r.Conflicts[first].Moves, m)
+			for _, part := range own.with(m.Kept, saved) {
+				r.Conflicts[part].Moves = append(r.Conflicts[part].Moves, m)
+			}
 		}
 	}
 	return r

@@ -41,7 +41,7 @@ func separateJoinedItems(root *unit) {
 }
 
 // markContinuations suggests the sentences that the late side has added behind one that both have replaced. In the
-// text, they would seem to go on from the saved one. More than one suggestion takes are saved, as paragraphs are.
+// text, they would seem to go on from the saved one. If they exceed one suggestion, they are saved all the same.
 func markContinuations(root *unit) {
 	isAdded := func(n *node) bool { return n != nil && n.unit.in[base] == nil && n.unit.in[saved] == nil }
 	for _, n := range root.in[late].children {

@@ -22,7 +22,7 @@ import (
 type Agreed struct {
 	// RemoveMoved allows that moved words leave the note.
 	RemoveMoved bool
-	// SkipMissing allows that a conflict is accepted without its rejected, deleted and outdated parts.
+	// SkipMissing allows that a conflict is accepted without its resolved, deleted and outdated parts.
 	SkipMissing bool
 }
 
@@ -61,7 +61,8 @@ func (s Threads) Accept(
 		if err != nil {
 			return nil, err
 		}
-		if !isWhole && !actor.MayShowWithheld { // the missing part may be what withholds the others
+		// The missing part may be what withholds the others. tree.UnlessPublic permits it in a note without visitors.
+		if !isWhole && !actor.MayShowWithheld {
 			return nil, withheld.ErrWouldShow
 		}
 		return s.acceptAll(tx, actor.Workspace, n, all, edited)

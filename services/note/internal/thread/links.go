@@ -9,7 +9,8 @@ import (
 type Links struct {
 	// Order is its place among them.
 	Order int `json:"order,omitempty"`
-	// First and Next are parts of a conflict that takes several suggestions. After the last part comes the first one.
+	// First is the same in all parts of a conflict that takes several suggestions. Next makes a ring of them, in which
+	// a deleted one leaves a gap.
 	First ID     `json:"first,omitempty"`
 	Next  ID     `json:"next,omitempty"`
 	Moves []Move `json:"moves,omitempty"`

@@ -51,7 +51,7 @@ func (s siblings) checkMoves(text string, by edit.Change, accepted []*Thread) er
 		lost = append(lost, moves[i].Quote)
 	}
 	if len(lost) > 0 {
-		return &MovedWordsError{lost}
+		return &MovedWordsError{slices.Compact(lost)}
 	}
 	return nil
 }

@@ -33,12 +33,13 @@ func (t *Thread) isAcceptable() bool {
 }
 
 func errPartMissing() error {
-	return errs.Conflict("part-missing", "This suggestion has several parts, and one is rejected, deleted or outdated. "+
-		"To accept the others, a request to the API can have the header Skip-Missing: true.")
+	return errs.Conflict("part-missing",
+		"This suggestion has several parts, and one is resolved, deleted or outdated. "+
+			"To accept the others, a request to the API can have the header Skip-Missing: true.")
 }
 
-// parts returns an acceptable suggestion, and then the other acceptable parts of its conflict. isWhole means that the
-// rest is accepted already.
+// parts returns an acceptable suggestion, and then the other acceptable parts of its conflict. isWhole means that there
+// is no further one, not even an accepted one, which may have been undone.
 func (s siblings) parts(t *Thread) (all []*Thread, isWhole bool) {
 	if t.Suggestion.First == "" {
 		return []*Thread{t}, true
@@ -48,9 +49,7 @@ func (s siblings) parts(t *Thread) (all []*Thread, isWhole bool) {
 		if part.Suggestion.First != t.Suggestion.First {
 			continue
 		}
-		if s[part.Suggestion.Next] == nil || !part.isAcceptable() && !part.Suggestion.Accepted {
-			isWhole = false
-		}
+		isWhole = isWhole && s[part.Suggestion.Next].isAcceptable()
 		if part != t && part.isAcceptable() {
 			all = append(all, part)
 		}

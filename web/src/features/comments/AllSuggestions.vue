@@ -36,7 +36,7 @@ async function each(threads: string[], action: (thread: string) => Promise<boole
 
 /** The questions come last, because another suggestion may put moved words back. */
 async function acceptAll(threads: string[]): Promise<void> {
-  const waiting = await each(threads, actions.acceptIfWhole)
+  const waiting = await each(threads, actions.acceptUnlessInDoubt)
   if (waiting.length < threads.length) await acceptAll(waiting.reverse()) // a chain of moves begins at its end
   else await each(waiting, actions.accept)
 }

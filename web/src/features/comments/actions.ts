@@ -26,7 +26,8 @@ const questionAboutParts = (): Question => ({
 })
 
 /** Whether a suggestion can still be accepted if the person agrees to what the refusal says. */
-export const needsAgreement = (refusal?: ApiError) => refusal?.code === 'removes-moved' || refusal?.code === 'part-missing'
+export const needsAgreement = (refusal?: ApiError) =>
+  refusal?.code === 'removes-moved' || refusal?.code === 'part-missing'
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {
@@ -65,7 +66,7 @@ export function useThreadActions(noteId: () => string) {
     askingBeforeShowing((showWithheld) => notes.acceptSuggestion(note, thread, { ...agreed, showWithheld }))
 
   /** Fails where `accept` would ask about moved words or missing parts. */
-  const acceptIfWhole = (thread: string) => change((_, note) => requestAccept(note, thread))
+  const acceptUnlessInDoubt = (thread: string) => change((_, note) => requestAccept(note, thread))
 
   /** `typed` settles when the person's own edits are saved. */
   async function accept(thread: string, typed?: Promise<unknown>): Promise<boolean> {
@@ -113,5 +114,5 @@ export function useThreadActions(noteId: () => string) {
     return sent
   }
 
-  return { busy, failure, change, accept, acceptIfWhole, removeThread, removeComment, send }
+  return { busy, failure, change, accept, acceptUnlessInDoubt, removeThread, removeComment, send }
 }

@@ -1433,7 +1433,7 @@ type AcceptSuggestionParams struct {
 	// RemoveMoved Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
 	RemoveMoved *bool `json:"Remove-Moved,omitempty"`
 
-	// SkipMissing Accepts a suggestion without its rejected, deleted and outdated parts. Otherwise 409 `part-missing`.
+	// SkipMissing Accepts a suggestion without its resolved, deleted and outdated parts. Otherwise 409 `part-missing`.
 	SkipMissing *bool `json:"Skip-Missing,omitempty"`
 }
 

@@ -2413,7 +2413,7 @@ export type AcceptSuggestionData = {
          */
         'Remove-Moved'?: boolean;
         /**
-         * Accepts a suggestion without its rejected, deleted and outdated parts. Otherwise 409 `part-missing`.
+         * Accepts a suggestion without its resolved, deleted and outdated parts. Otherwise 409 `part-missing`.
          */
         'Skip-Missing'?: boolean;
     };
