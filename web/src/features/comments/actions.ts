@@ -63,7 +63,10 @@ export function useThreadActions(noteId: () => string) {
     })
 
   const requestAccept = (note: string, thread: string, agreed?: Agreed) =>
-    askingBeforeShowing((showWithheld) => notes.acceptSuggestion(note, thread, { ...agreed, showWithheld }))
+    askingBeforeShowing(
+      (showWithheld) => notes.acceptSuggestion(note, thread, { ...agreed, showWithheld }),
+      agreed?.skipMissing && t('suggestions.parts.public'),
+    )
 
   /** Fails where `accept` would ask about moved words or missing parts. */
   const acceptUnlessInDoubt = (thread: string) => change((_, note) => requestAccept(note, thread))
