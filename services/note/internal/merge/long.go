@@ -3,8 +3,6 @@ package merge
 import (
 	"strings"
 	"unicode"
-
-	"noteworks.dev/services/api/edit"
 )
 
 // mergeTokens merges texts as diff3 does lines. Changes merge if an unchanged token is between them.
@@ -23,8 +21,8 @@ func mergeTokens(t texts, split func(string) []string, m *moves) (all []piece) {
 		}
 		from = to
 	}
-	theirs := edit.Matches(tokens[base], tokens[saved])
-	for _, ours := range edit.Matches(tokens[base], tokens[late]) {
+	theirs := matchesInPlace(tokens[base], tokens[saved])
+	for _, ours := range matchesInPlace(tokens[base], tokens[late]) {
 		for len(theirs) > 0 && theirs[0].Before < ours.Before {
 			theirs = theirs[1:]
 		}

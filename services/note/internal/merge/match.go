@@ -31,14 +31,16 @@ type matcher struct {
 	owners func() index
 }
 
-// match pairs equal nodes, then similar ones, then the parents of pairs, and last those in the same place.
+// match pairs slots and equal nodes, then similar ones, then the parents of pairs, and last those in the same place.
 func match(root *unit, s side, changed *node) {
 	root.join(s, changed)
 	old, fresh := root.in[base].all(), changed.all()
 	m := matcher{s, sync.OnceValue(func() index { return indexOf(old, wordsIn) })}
+	m.pairSlots(root.in[base], changed)
 	m.pairUnique(old, fresh, textOf)
 	m.pairTasks(m.unpaired(old), m.unpaired(fresh))
 	m.inGaps(root, m.pairEqual)
+	m.pairByLabels(m.unpaired(old), m.unpaired(fresh))
 	m.pairByRareWords(m.unpaired(old), m.unpaired(fresh))
 	for _, n := range slices.Backward(m.unpaired(old)) {
 		m.pairByChildren(n)
@@ -92,8 +94,22 @@ func (m matcher) pairUnique(old, fresh []*node, keyOf func(*node) string) {
 
 // pairEqual compares whole subtrees, so that lists and repeated headings pair by their contents.
 func (m matcher) pairEqual(old, fresh []*node) {
-	for _, at := range edit.Matches(mapNodes(old, (*node).wholeText), mapNodes(fresh, (*node).wholeText)) {
+	for _, at := range matchesInPlace(mapNodes(old, (*node).wholeText), mapNodes(fresh, (*node).wholeText)) {
 		m.pair(old[at.Before], fresh[at.After])
+	}
+}
+
+// pairByLabels pairs similar nodes that are the only ones with a label such as "Monday:". If two have swapped a name,
+// it is the name that has moved.
+func (m matcher) pairByLabels(old, fresh []*node) {
+	labels := func(n *node) []string { return []string{labelOf(n.text)} }
+	before, after := indexOf(old, labels), indexOf(fresh, labels)
+	delete(before, "")
+	delete(before, anyTime)
+	for label, n := range before {
+		if now := after[label]; n != nil && now != nil && similarity(wordsIn(n), wordsIn(now)) >= keptWhenMoved {
+			m.pair(n, now)
+		}
 	}
 }
 

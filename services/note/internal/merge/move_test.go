@@ -466,3 +466,14 @@ func TestNoWordThatBothSidesHaveKeptLeavesTheNote(t *testing.T) {
 		}
 	}
 }
+
+func TestSwappedNamesLeaveTheLabelsInPlace(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{{
+		"days that the note has elsewhere, too",
+		"Monday: Ann cooks.\n\nTuesday: Ben cooks.\n\nWe meet on Monday.",
+		"Monday: Ann cooks at six.\n\nTuesday: Ben cooks.\n\nWe meet on Tuesday.",
+		"Monday: Ben cooks.\n\nTuesday: Ann cooks.\n\nWe meet on Monday.",
+		"Monday: {Ann cooks at six→Ben cooks}.\n\nTuesday: {Ben→Ann} cooks.\n\nWe meet on Tuesday.",
+	}})
+}

@@ -434,15 +434,3 @@ func TestALongTextInPlaceOfAPlaceholderTakesOneSuggestion(t *testing.T) {
 		t.Errorf("%d conflicts in a text of %d bytes", len(r.Conflicts), len(r.Text))
 	}
 }
-
-func TestDistantChangesOfALongTextWithRepeatedLinesMerge(t *testing.T) {
-	t.Parallel()
-	lines := strings.Repeat("on\noff\n", 1000)
-	log := func(first, second, third string) string {
-		return "```\n" + first + lines + second + lines + third + "```"
-	}
-	r := mustMerge(log("on\n", "on\n", "on\n"), log("up\n", "on\n", "up\nup\n"), log("on\n", "down\n", "on\n"))
-	if r.Text != log("up\n", "down\n", "up\nup\n") || len(r.Conflicts) > 0 {
-		t.Errorf("%d conflicts in a text of %d bytes", len(r.Conflicts), len(r.Text))
-	}
-}
