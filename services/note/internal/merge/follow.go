@@ -12,10 +12,13 @@ const maxFollowed = 20_000
 // sentence at the sentence's new place, and in the base, so that only the move is left to merge.
 func followSentences(root *unit, s side, m *moves) {
 	var places, ownPlaces index // where the other side and this one have put sentences
-	for _, old := range root.in[base].all() {
+	// A new copy of a repeated text need not have come from this one.
+	all := root.in[base].all()
+	copies := countWords(mapNodes(all, textOf))
+	for _, old := range all {
 		u := old.unit
 		untouched := u.in[s.other()] != nil && !u.isWrittenBy(s.other())
-		if !isFollowed(old) || !u.isWrittenBy(s) || untouched {
+		if !isFollowed(old) || !u.isWrittenBy(s) || untouched || copies[old.text] > 1 {
 			continue
 		}
 		if places == nil {

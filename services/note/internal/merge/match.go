@@ -99,20 +99,6 @@ func (m matcher) pairEqual(old, fresh []*node) {
 	}
 }
 
-// pairByLabels pairs similar nodes that are the only ones with a label such as "Monday:". If two have swapped a name,
-// it is the name that has moved.
-func (m matcher) pairByLabels(old, fresh []*node) {
-	labels := func(n *node) []string { return []string{labelOf(n.text)} }
-	before, after := indexOf(old, labels), indexOf(fresh, labels)
-	delete(before, "")
-	delete(before, anyTime)
-	for label, n := range before {
-		if now := after[label]; n != nil && now != nil && similarity(wordsIn(n), wordsIn(now)) >= keptWhenMoved {
-			m.pair(n, now)
-		}
-	}
-}
-
 // pairByRareWords finds candidates by the words that only one node has on each side, so its time is linear.
 func (m matcher) pairByRareWords(old, fresh []*node) {
 	after, isMixed := indexOf(fresh, wordsIn), m.mixed(fresh)

@@ -477,3 +477,19 @@ func TestSwappedNamesLeaveTheLabelsInPlace(t *testing.T) {
 		"Monday: {Ann cooks at six→Ben cooks}.\n\nTuesday: {Ben→Ann} cooks.\n\nWe meet on Tuesday.",
 	}})
 }
+
+func TestWhatIsAddedToARenumberedStepStaysWithIt(t *testing.T) {
+	t.Parallel()
+	const item, heading = "- Step 1: Open the red valve", "# Step 1: Install the server\n\nRun apt."
+	const items = "- Step 1: Check the gauge\n- Step 2: Open the red valve"
+	const headings = "# Step 1: Back up the server\n\nCopy it.\n\n# Step 2: Install the server\n\nRun apt."
+	requireMerges(t, []example{
+		{"an item", item, items, item + "\n  - slowly", items + "\n  - slowly"},
+		{
+			"in doubt, it is suggested",
+			"- Todo: call the bank", "- Done: call the bank\n- Todo: call the vet", "- Todo: call the bank\n  - IBAN 12",
+			"- Done: call the bank\n- Todo: call the vet{→\n- Todo: call the bank\n  - IBAN 12}",
+		},
+		{"a heading", heading, headings, heading + "\n\nTake version 3.", headings + "\n\nTake version 3."},
+	})
+}

@@ -15,10 +15,11 @@ func matchesInPlace(old, fresh []string) []edit.Match {
 	var from edit.Match
 	for i, m := range all {
 		item := old[m.Before]
+		// An earlier match may have taken its place. latest has left it another one.
 		m.Before = indexFrom(old, max(m.Before, from.Before), item)
 		m.After = indexFrom(fresh, max(m.After, from.After), item)
 		skipped := []int{m.Before - from.Before, m.After - from.After}
-		for _, n := range []int{slices.Min(skipped), slices.Max(skipped)} {
+		for _, n := range []int{slices.Min(skipped), slices.Max(skipped)} { // as if the skipped items were replaced
 			at := edit.Match{Before: from.Before + n, After: from.After + n}
 			leavesRoom := at.Before <= latest[i].Before && at.After <= latest[i].After
 			if leavesRoom && old[at.Before] == item && fresh[at.After] == item {
@@ -26,7 +27,7 @@ func matchesInPlace(old, fresh []string) []edit.Match {
 				break
 			}
 		}
-		for m.Before-from.Before > m.After-from.After && old[m.Before-1] == item {
+		for m.Before-from.Before > m.After-from.After && old[m.Before-1] == item { // a deletion comes last
 			m.Before--
 		}
 		all[i], from = m, edit.Match{Before: m.Before + 1, After: m.After + 1}

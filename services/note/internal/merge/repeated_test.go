@@ -77,9 +77,23 @@ func TestChangesOfEqualLinesStayWithTheirLines(t *testing.T) {
 			"- free\n- Ann\n- free\n- free",
 		},
 		{
+			"an entry and a further slot",
+			"1. free\n2. free", "1. free\n2. Ann", "1. Ben\n2. free\n3. free", "1. Ben\n2. Ann\n3. free",
+		},
+		{"the same tick and a further task", pills("   "), pills("x   "), pills("x  "), pills("x   ")},
+		{
 			"a line above",
-			"- free\n- free\n- free", "- free\n- Ann\n- free", "- Zoe\n- free\n- free\n- free",
-			"- Zoe\n- free\n- Ann\n- free",
+			"- free\n- Al\n- free", "- Ann\n- Al\n- free", "- Hi\n- free\n- Al\n- free", "- Hi\n- Ann\n- Al\n- free",
+		},
+		{
+			"the days move on",
+			"# Mon\n- free\n- free\n# Tue\n- free\n- free", "# Tue\n- free\n- free\n# Wed\n- free\n- free",
+			"# Mon\n- free\n- free\n# Tue\n- Ann\n- free", "# Tue\n- Ann\n- free\n# Wed\n- free\n- free",
+		},
+		{
+			"a line is moved past a repeated one",
+			"- Run\n- Rest\n- Swim\n- Rest", "- Rest\n- Run\n- Swim\n- Rest", "- Run\n  - far\n- Rest\n- Swim\n- Rest",
+			"- Rest\n- Run\n  - far\n- Swim\n- Rest",
 		},
 		{
 			"a line below, and other entries",

@@ -2,11 +2,11 @@ package merge
 
 import "slices"
 
-// slots has the texts that siblings repeat in the base, such as "free" in a list for signing up.
+// slots has the texts that any siblings repeat in the base, such as "free" in a list for signing up.
 type slots map[string]bool
 
-// pairSlots pairs siblings by their places if a side has only filled and freed slots among them. Somebody who takes
-// another slot has not moved a line, which would shift the entries of the other side.
+// pairSlots pairs siblings by their places if a side has only filled, freed and appended slots among them. Taking that
+// for moved or inserted lines would shift the entries of the other side.
 func (m matcher) pairSlots(oldRoot, freshRoot *node) {
 	old, free := append(oldRoot.all(), oldRoot), slots{}
 	for _, parent := range old {
@@ -15,16 +15,13 @@ func (m matcher) pairSlots(oldRoot, freshRoot *node) {
 	if len(free) == 0 {
 		return
 	}
-	before, after := free.parentsAmong(old), free.parentsAmong(append(freshRoot.all(), freshRoot))
-	if len(before) != len(after) {
-		return
-	}
-	for i, parent := range before {
-		if !slices.EqualFunc(parent.children, after[i].children, free.isSameSlot) {
+	before, after := free.parentsByTitle(old), free.parentsByTitle(append(freshRoot.all(), freshRoot))
+	for title, parent := range before {
+		if parent == nil || after[title] == nil || !free.areInPlace(parent.children, after[title].children) {
 			continue
 		}
-		for j, n := range parent.children {
-			if now := after[i].children[j]; m.pair(n, now) {
+		for i, n := range parent.children {
+			if now := after[title].children[i]; m.pair(n, now) {
 				now.replaced = m.replaces(now, n)
 			}
 		}
@@ -32,20 +29,51 @@ func (m matcher) pairSlots(oldRoot, freshRoot *node) {
 }
 
 func (s slots) learn(siblings []*node) {
-	for text, count := range countWords(mapNodes(siblings, textOf)) {
-		if count > 1 && hasWords(text) {
-			s[text] = true
+	seen := map[string]bool{}
+	for _, n := range siblings {
+		if seen[n.text] && hasWords(n.text) {
+			s[n.text] = true
 		}
+		seen[n.text] = true
 	}
 }
 
 func (s slots) has(n *node) bool { return s[n.text] }
 
-func (s slots) parentsAmong(all []*node) []*node {
-	return slices.DeleteFunc(all, func(n *node) bool { return !slices.ContainsFunc(n.children, s.has) })
+// parentsByTitle indexes the nodes with slots as children. The title of a list or table is what stands above it.
+func (s slots) parentsByTitle(all []*node) index {
+	return indexOf(all, func(n *node) []string {
+		switch {
+		case !slices.ContainsFunc(n.children, s.has):
+			return nil
+		case n.introduction() != nil:
+			return []string{n.parent.text + "\n" + n.introduction().text}
+		case n.parent != nil:
+			return []string{n.parent.text + "\n" + n.text}
+		default:
+			return []string{""}
+		}
+	})
 }
 
-func (s slots) isSameSlot(old, fresh *node) bool {
-	areLeaves := len(old.children) == 0 && len(fresh.children) == 0
-	return old.kind == fresh.kind && areLeaves && (old.text == fresh.text || s.has(old) || s.has(fresh))
+// areInPlace reports whether siblings differ only in their slots. Where slots are appended, none may be freed, because
+// an inserted line looks like that. An entry may take another slot only in a numbered list, and only one.
+func (s slots) areInPlace(old, fresh []*node) bool {
+	if len(fresh) < len(old) || slices.ContainsFunc(fresh[len(old):], func(n *node) bool { return !s.has(n) }) {
+		return false
+	}
+	inFresh, moved := countWords(mapNodes(fresh, textOf)), 0
+	for i, n := range old {
+		now := fresh[i]
+		switch {
+		case n.kind != now.kind || len(n.children)+len(now.children) > 0:
+			return false
+		case n.text == now.text || s.has(n):
+		case !s.has(now) || len(fresh) > len(old):
+			return false
+		case inFresh[n.text] > 0:
+			moved++
+		}
+	}
+	return moved == 0 || moved == 1 && isNumbered(old[0].marker)
 }

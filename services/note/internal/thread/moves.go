@@ -48,10 +48,12 @@ func (s siblings) checkMoves(text string, by edit.Change, accepted []*Thread) er
 	}
 	var lost []string
 	for _, i := range merge.LostBetween(text, after, kept, otherPlace) {
-		lost = append(lost, moves[i].Quote)
+		if !slices.Contains(lost, moves[i].Quote) { // several parts can have the same move
+			lost = append(lost, moves[i].Quote)
+		}
 	}
 	if len(lost) > 0 {
-		return &MovedWordsError{slices.Compact(lost)}
+		return &MovedWordsError{lost}
 	}
 	return nil
 }
