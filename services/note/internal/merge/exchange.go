@@ -10,11 +10,11 @@ import (
 // maxSought is the number of words up to which it is faster to search each line for them than to divide it.
 const maxSought = 50
 
-// numberOrBox matches those of an item, which say nothing about where its words are.
-var numberOrBox = regexp.MustCompile(`(?m)^[ \t>]*\d+[.)] |` + anyBox)
+// itemNumber and itemBox match those of an item, which say nothing about where its words are.
+var itemNumber, itemBox = regexp.MustCompile(`^[ \t>]*\d+[.)] `), regexp.MustCompile(anyBox)
 
 // lineMarkers matches those of quotes, headings and items. A piece's base lacks them.
-var lineMarkers = regexp.MustCompile(`(?m)^(?:[ \t>]|(?:#+|[-*+]|\d+[.)])[ \t])+`)
+var lineMarkers = regexp.MustCompile(`^(?:[ \t>]|(?:#+|[-*+]|\d+[.)])[ \t])+`)
 
 // exchange has the words of a conflict, in lower case.
 type exchange struct {
@@ -76,11 +76,19 @@ func (e exchange) isOtherPlace(word string, mover side) bool {
 	return e.hasMore(word, base, saved)
 }
 
-func bareFields(text string) []string { return strings.Fields(lineMarkers.ReplaceAllString(text, "")) }
+func bareFields(text string) (all []string) {
+	for line := range strings.Lines(text) {
+		all = append(all, strings.Fields(line[len(lineMarkers.FindString(line)):])...)
+	}
+	return all
+}
 
 // contentWords returns the tokens of a text in lower case, without marks, markers and fillers.
-func contentWords(text string) []string {
-	tokens := split(strings.ToLower(numberOrBox.ReplaceAllString(text, " ")))
+func contentWords(text string) (tokens []string) {
+	for line := range strings.Lines(text) {
+		line = line[len(itemNumber.FindString(line)):]
+		tokens = appendLine(tokens, strings.ToLower(itemBox.ReplaceAllString(line, " ")))
+	}
 	return slices.DeleteFunc(tokens, func(token string) bool { return !hasWords(token) || filler.MatchString(token) })
 }
 

@@ -233,6 +233,9 @@ func surplus(text, other string) map[string]int {
 // lowerWords takes an address for one word.
 func lowerWords(text string) (all []string) {
 	text, from := strings.ToLower(text), 0
+	if !strings.Contains(text, "](") && !strings.Contains(text, "://") { // the search is slow in a long text
+		return wordsOf(text)
+	}
 	for _, at := range address.FindAllStringIndex(text, -1) {
 		all = append(all, wordsOf(text[from:at[0]])...)
 		all = append(all, strings.Trim(text[at[0]:at[1]], "]()"))
