@@ -3,7 +3,8 @@ package merge
 import "strings"
 
 // pairByLabels pairs the only nodes with a label such as "Monday:", if at most one word is gone: where two have swapped
-// a name, it is the name that has moved. A heading such as "Step 1:" may be renumbered, so its section tells.
+// a name, it is the name that has moved. If the rest of a node stands behind another label, as in renumbered steps, a
+// heading is told by its section, and any other node may have been replaced.
 func (m matcher) pairByLabels(old, fresh []*node) {
 	labels := func(n *node) []string { return []string{labelOf(n.text)} }
 	before, after := indexOf(old, labels), indexOf(fresh, labels)
@@ -13,13 +14,15 @@ func (m matcher) pairByLabels(old, fresh []*node) {
 	for _, n := range old {
 		label := labelOf(n.text)
 		now := after[label]
-		switch {
-		case before[label] != n || now == nil:
-		case n.kind == kindHeading:
+		if before[label] != n || now == nil {
+			continue
+		}
+		rest := afterLabel(n)
+		isElsewhere := rest != "" && rest != afterLabel(now) && rests[rest] > 0
+		if isElsewhere && n.kind == kindHeading {
 			m.pairByChildren(n)
-		case lacksOneWordAtMost(now, n) && m.pair(n, now):
-			// If the rest stands behind another label, this may be another node.
-			now.replaced = afterLabel(n) != "" && rests[afterLabel(n)] > 0
+		} else if lacksOneWordAtMost(now, n) && m.pair(n, now) {
+			now.replaced = isElsewhere
 		}
 	}
 }

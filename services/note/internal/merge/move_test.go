@@ -478,7 +478,7 @@ func TestSwappedNamesLeaveTheLabelsInPlace(t *testing.T) {
 	}})
 }
 
-func TestWhatIsAddedToARenumberedStepStaysWithIt(t *testing.T) {
+func TestWhatIsAddedBelowALabelStaysWithItsLine(t *testing.T) {
 	t.Parallel()
 	const item, heading = "- Step 1: Open the red valve", "# Step 1: Install the server\n\nRun apt."
 	const items = "- Step 1: Check the gauge\n- Step 2: Open the red valve"
@@ -487,9 +487,17 @@ func TestWhatIsAddedToARenumberedStepStaysWithIt(t *testing.T) {
 		{"an item", item, items, item + "\n  - slowly", items + "\n  - slowly"},
 		{
 			"in doubt, it is suggested",
-			"- Todo: call the bank", "- Done: call the bank\n- Todo: call the vet", "- Todo: call the bank\n  - IBAN 12",
+			"- Todo: call the bank", "- Done: call the bank\n- Todo: call the vet",
+			"- Todo: call the bank\n  - IBAN 12",
 			"- Done: call the bank\n- Todo: call the vet{→\n- Todo: call the bank\n  - IBAN 12}",
 		},
+		{
+			"a heading that only gives a paragraph away",
+			"# Mon: Rome\n\nBring cash.\n\n- Forum", "# Mon: Rome by bus\n\n- Forum\n\n# Tips\n\nBring cash.",
+			"# Mon: Rome\n\nBring cash.\n\n- Forum\n- Pantheon",
+			"# Mon: Rome by bus\n\n- Forum\n- Pantheon\n\n# Tips\n\nBring cash.",
+		},
+		{"a bold label", "- Ann: pay", "- **Ann**: pay", "- Ann: pay\n  - 900", "- **Ann**: pay\n  - 900"},
 		{"a heading", heading, headings, heading + "\n\nTake version 3.", headings + "\n\nTake version 3."},
 	})
 }

@@ -86,6 +86,10 @@ func TestChangesOfEqualLinesStayWithTheirLines(t *testing.T) {
 			"- free\n- Al\n- free", "- Ann\n- Al\n- free", "- Hi\n- free\n- Al\n- free", "- Hi\n- Ann\n- Al\n- free",
 		},
 		{
+			"a line before repeated ones",
+			"- Stir\n- Stir", "- Add salt\n- Stir\n- Stir", "- Stir\n- Stir well", "- Add salt\n- Stir\n- Stir well",
+		},
+		{
 			"the days move on",
 			"# Mon\n- free\n- free\n# Tue\n- free\n- free", "# Tue\n- free\n- free\n# Wed\n- free\n- free",
 			"# Mon\n- free\n- free\n# Tue\n- Ann\n- free", "# Tue\n- Ann\n- free\n# Wed\n- free\n- free",

@@ -1,6 +1,9 @@
 package merge
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // slots has the texts that any siblings repeat in the base, such as "free" in a list for signing up.
 type slots map[string]bool
@@ -43,21 +46,16 @@ func (s slots) has(n *node) bool { return s[n.text] }
 // parentsByTitle indexes the nodes with slots as children. The title of a list or table is what stands above it.
 func (s slots) parentsByTitle(all []*node) index {
 	return indexOf(all, func(n *node) []string {
-		switch {
-		case !slices.ContainsFunc(n.children, s.has):
+		if !slices.ContainsFunc(n.children, s.has) {
 			return nil
-		case n.introduction() != nil:
-			return []string{n.parent.text + "\n" + n.introduction().text}
-		case n.parent != nil:
-			return []string{n.parent.text + "\n" + n.text}
-		default:
-			return []string{""}
 		}
+		above := cmp.Or(n.parent, n).text
+		return []string{above[:min(len(above), maxUnit)] + "\n" + cmp.Or(n.introduction(), n).text}
 	})
 }
 
-// areInPlace reports whether siblings differ only in their slots. Where slots are appended, none may be freed, because
-// an inserted line looks like that. An entry may take another slot only in a numbered list, and only one.
+// areInPlace reports whether siblings differ only in their slots. An entry may take another slot only in a numbered
+// list, and only one.
 func (s slots) areInPlace(old, fresh []*node) bool {
 	if len(fresh) < len(old) || slices.ContainsFunc(fresh[len(old):], func(n *node) bool { return !s.has(n) }) {
 		return false
@@ -68,12 +66,18 @@ func (s slots) areInPlace(old, fresh []*node) bool {
 		switch {
 		case n.kind != now.kind || len(n.children)+len(now.children) > 0:
 			return false
-		case n.text == now.text || s.has(n):
-		case !s.has(now) || len(fresh) > len(old):
+		case n.text == now.text:
+		case len(fresh) > len(old) && s.mayBeInserted(now, n), !s.has(n) && !s.has(now):
 			return false
-		case inFresh[n.text] > 0:
+		case !s.has(n) && inFresh[n.text] > 0:
 			moved++
 		}
 	}
 	return moved == 0 || moved == 1 && isNumbered(old[0].marker)
+}
+
+// mayBeInserted reports whether a node in the place of an old one may have pushed it down, in a list that has grown.
+// A numbered slot is taken for filled, and one with the same words for ticked.
+func (s slots) mayBeInserted(n, old *node) bool {
+	return !s.has(old) || !isNumbered(old.marker) && !slices.Equal(contentWords(old.text), contentWords(n.text))
 }
