@@ -12,6 +12,9 @@ import (
 	"noteworks.dev/test/local"
 )
 
+// requestTimeout limits a request that is repeated. While a stream's leader changes, NATS may not answer at all.
+const requestTimeout = 5 * time.Second
+
 // clusterFaults are faults of a cluster of three NATS servers.
 func clusterFaults() []scenario {
 	return []scenario{
@@ -58,7 +61,7 @@ func startBatches(ctx context.Context, r *round) error {
 		return err
 	}
 	return r.awaitStream(ctx, func(s jetstream.Stream) error {
-		last, err := s.GetMsg(ctx, s.CachedInfo().State.LastSeq)
+		last, err := s.GetMsg(withTimeout(ctx, requestTimeout), s.CachedInfo().State.LastSeq)
 		if err == nil && last.Header.Get("Nats-Batch-Id") == "" {
 			return errors.New("the last event is not part of a batch")
 		}
@@ -130,7 +133,7 @@ func (r *round) awaitStream(ctx context.Context, do func(jetstream.Stream) error
 	failures := map[string]int{}
 	for began := time.Now(); ; wait(ctx, 100*time.Millisecond) {
 		err := r.byHand(ctx, func(js jetstream.JetStream) error {
-			s, err := js.Stream(ctx, stream)
+			s, err := js.Stream(withTimeout(ctx, requestTimeout), stream)
 			if err != nil {
 				return err
 			}
