@@ -82,7 +82,12 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
   /** Stores a note as the server returned it. Ignores older versions. */
   function store(note: Note): void {
     client.setQueryData<Note>(keys.note(note.id), (old) => (old && old.version > note.version ? old : note))
-    const { title, role, restricted, hasChildren } = client.getQueryData<Note>(keys.note(note.id))!
+    show(note)
+  }
+
+  /** Shows a note that its query already has in trees and lists. Unlike `store`, it leaves a stale query stale. */
+  function show(note: Note): void {
+    const { title, role, restricted, hasChildren } = client.getQueryData<Note>(keys.note(note.id)) ?? note
     tree.change(note.id, { title, role, restricted, hasChildren })
     update(note.id, entryOf(note))
   }
@@ -186,7 +191,7 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
     if (query.promise || Date.now() - query.state.dataUpdatedAt < eventDelay) refresh.stale(keys.tags, someday)
   }
 
-  return { edit, known, put, update, store, add, created, tree, mark, drop, trash, restore, seek }
+  return { edit, known, put, update, store, show, add, created, tree, mark, drop, trash, restore, seek }
 }
 
 /** What lists show of a note, except whether others can see it. */

@@ -258,7 +258,7 @@ export const useEditing = defineStore('editing', () => {
     try {
       await settled(client, keys.note(id))
       const note = await client.fetchQuery({ queryKey: keys.note(id), queryFn: ({ signal }) => notes.read(id, { signal }), staleTime: 0 })
-      cache.store(note)
+      cache.show(note)
       for (const session of findAll(id)) session.restoreAccess()
       learnt(note)
     } catch (err) {
