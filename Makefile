@@ -558,8 +558,8 @@ need-go:
 .PHONY: need-npm
 need-npm:
 	@command -v npm >/dev/null || { echo 'Node.js with npm is missing: https://nodejs.org' >&2; exit 1; }
-	@IFS=v. read -r _ major minor _ < <(node --version); ((major == 20 && minor >= 19 || major == 22 && minor >= 12 || major > 22)) || { \
-		echo "Node.js $$(node --version) cannot build the web app. Install 22.12 or later, or 20.19 or a later 20: https://nodejs.org" >&2; exit 1; }
+	@IFS=v. read -r _ major _ < <(node --version); ((major >= 26)) || { \
+		echo "Node.js $$(node --version) is too old. Install 26 or later: https://nodejs.org" >&2; exit 1; }
 
 .PHONY: need-browsers
 need-browsers: .tools/geckodriver/geckodriver

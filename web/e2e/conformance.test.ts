@@ -1,5 +1,4 @@
 // The scenarios of the protocol's own suite that hold for any server. The others need sessions, or tools of certain names.
-// Later versions of the suite than that in package.json need Node.js 22.
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer, request } from 'node:http'

@@ -15,7 +15,7 @@ runs:
         cache-dependency-path: "**/go.sum"
     - uses: actions/setup-node@v6
       with:
-        node-version: 22
+        node-version: 26
         cache: npm
         cache-dependency-path: "**/package-lock.json"
     - uses: mamba-org/setup-micromamba@v3

@@ -3,7 +3,7 @@
 // is the judge. Each letter of a note is another one, so that it can be found again.
 import { forceParsing } from '@codemirror/language'
 import type { StateCommand } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Token } from 'markdown-it'
 import { expect, it } from 'vitest'
 import { markdown } from '@/lib/markdown/render'

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { compared, differenceIn } from './compare'

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { excerptOf, oneLine, preview } from './plain'
 import { renderMarkdown } from './render'

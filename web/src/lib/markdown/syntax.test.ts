@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { size } from '@/testing/size'
 import { renderMarkdown } from './render'

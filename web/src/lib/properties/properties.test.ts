@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { Text } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { blanked, blockIn, findBlock, maxSize, withoutBlock } from '../markdown/frontMatter'
 import { excerptOf } from '../markdown/plain'

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { EditorState, type StateCommand, type Transaction } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { noteLanguage } from '@/lib/markdown/syntax'

@@ -16,9 +16,9 @@ export function styleBlocks(body: HTMLElement): void {
 
 function styleOf(block: HTMLElement): string | undefined {
   if (block.matches('.diagram')) return 'Figure'
-  if (block.matches('pre')) return 'SourceCode'
-  if (block.matches('th')) return 'TableHeading'
-  if (block.matches('td')) return 'TableText'
+  if (block.localName === 'pre') return 'SourceCode'
+  if (block.localName === 'th') return 'TableHeading'
+  if (block.localName === 'td') return 'TableText'
   const quote = block.closest('blockquote')
   if (quote) {
     const tone = /callout-(\w+)/.exec(quote.className)?.[1]
@@ -26,7 +26,7 @@ function styleOf(block: HTMLElement): string | undefined {
     if (!tone) return `Quote${suffix}`
     return `${block.matches('.callout-head') ? 'CalloutTitle' : 'Callout'}-${tone}${suffix}`
   }
-  if (block.matches('summary')) return 'FoldTitle'
+  if (block.localName === 'summary') return 'FoldTitle'
   return block.matches('.formula-block') ? 'Figure' : undefined
 }
 

@@ -6,7 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Papa from 'papaparse'
-import { afterAll, expect, it, vi } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { decode } from '../read/encoding'
 import { Workspace } from '../testdata/workspace'
 import { readCsv } from './formats/csv'
@@ -26,16 +26,6 @@ const charsets: Record<string, number> = {
   'euc-kr': 62,
   big5: 63,
 }
-
-// Node.js 20 reads Windows-1252 as Latin-1, except in a stream. The command does not use its decoder.
-vi.stubGlobal(
-  'TextDecoder',
-  class extends TextDecoder {
-    override decode(bytes?: Uint8Array): string {
-      return super.decode(bytes, { stream: true }) + super.decode()
-    }
-  },
-)
 
 const out = mkdtempSync(join(tmpdir(), 'noteworks-csv-'))
 const counts = { files: 0, equal: 0, reported: 0 }

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 // Random imports with repeated names, at random places, with interruptions, moves, Undo and notes of 0.7.0.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Workspace } from '../testdata/workspace'
 import { idFor } from './id'
