@@ -57,6 +57,7 @@ func poolConfig(cfg Config, tel *telemetry.Telemetry) (*pgxpool.Config, error) {
 	return poolCfg, nil
 }
 
+// configureConn sets fields that withOwnSettings has to keep.
 func configureConn(c *pgx.ConnConfig, tel *telemetry.Telemetry) {
 	const connectTimeout = 2 * time.Second // for each host, unless the URL has connect_timeout
 	c.ConnectTimeout = cmp.Or(c.ConnectTimeout, connectTimeout)

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/telemetry"
@@ -39,9 +40,21 @@ func (c Config) renew(log *slog.Logger) func(context.Context, *pgx.ConnConfig) e
 		if err != nil {
 			return fmt.Errorf("%w: the file of DATABASE_URL contains no PostgreSQL URL", errNoConnection) // err would contain the URL
 		}
-		conn.Host, conn.Port, conn.Database = now.Host, now.Port, now.Database
-		conn.User, conn.Password = now.User, now.Password
-		conn.TLSConfig, conn.Fallbacks = now.TLSConfig, now.Fallbacks
+		conn.Config = withOwnSettings(now.Config, conn.Config)
 		return nil
 	}
+}
+
+// withOwnSettings returns parsed with all that this package has set in own. Copying the other way would lose
+// the client certificate, which pgx keeps in a private field.
+func withOwnSettings(parsed, own pgconn.Config) pgconn.Config {
+	parsed.ConnectTimeout = own.ConnectTimeout
+	parsed.RuntimeParams = own.RuntimeParams
+	parsed.DialFunc = own.DialFunc
+	parsed.BuildContextWatcherHandler = own.BuildContextWatcherHandler
+	parsed.ValidateConnect = own.ValidateConnect
+	parsed.AfterConnect = own.AfterConnect
+	parsed.OnNotice = own.OnNotice
+	parsed.OnPgError = own.OnPgError
+	return parsed
 }
