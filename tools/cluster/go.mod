@@ -1,18 +1,18 @@
 module noteworks.dev/tools/cluster
 
-go 1.26.8
+go 1.27.0
 
 require (
 	github.com/cloudnativelabs/kube-router/v2 v2.1.0
 	github.com/coredns/coredns v1.15.0
 	github.com/spf13/cobra v1.10.2
-	k8s.io/api v0.37.2
-	k8s.io/apimachinery v0.37.2
-	k8s.io/client-go v0.37.2
-	k8s.io/component-base v0.37.2
+	k8s.io/api v0.37.3
+	k8s.io/apimachinery v0.37.3
+	k8s.io/client-go v0.37.3
+	k8s.io/component-base v0.37.3
 	k8s.io/kubectl v0.0.0
-	k8s.io/kubernetes v1.37.2
-	sigs.k8s.io/sig-storage-lib-external-provisioner/v13 v13.0.0
+	k8s.io/kubernetes v1.37.3
+	sigs.k8s.io/sig-storage-lib-external-provisioner/v13 v13.1.0
 )
 
 require (
@@ -31,7 +31,7 @@ require (
 	github.com/cenkalti/backoff/v5 v5.0.3 // indirect
 	github.com/cespare/xxhash/v2 v2.3.0 // indirect
 	github.com/chai2010/gettext-go v1.0.2 // indirect
-	github.com/container-storage-interface/spec v1.12.1-0.20260720052920-cd9e7ad1ae09 // indirect
+	github.com/container-storage-interface/spec v1.13.0 // indirect
 	github.com/containerd/containerd/api v1.11.1 // indirect
 	github.com/containerd/log v0.1.0 // indirect
 	github.com/containerd/ttrpc v1.2.9 // indirect
@@ -57,19 +57,19 @@ require (
 	github.com/go-logr/stdr v1.2.2 // indirect
 	github.com/go-logr/zapr v1.3.0 // indirect
 	github.com/go-openapi/jsonpointer v1.0.0 // indirect
-	github.com/go-openapi/jsonreference v1.0.0 // indirect
-	github.com/go-openapi/swag v0.28.0 // indirect
-	github.com/go-openapi/swag/cmdutils v0.28.0 // indirect
-	github.com/go-openapi/swag/conv v0.28.0 // indirect
-	github.com/go-openapi/swag/fileutils v0.28.0 // indirect
-	github.com/go-openapi/swag/jsonutils v0.28.0 // indirect
-	github.com/go-openapi/swag/loading v0.28.0 // indirect
-	github.com/go-openapi/swag/mangling v0.28.0 // indirect
-	github.com/go-openapi/swag/netutils v0.28.0 // indirect
-	github.com/go-openapi/swag/pools v0.28.0 // indirect
-	github.com/go-openapi/swag/stringutils v0.28.0 // indirect
-	github.com/go-openapi/swag/typeutils v0.28.0 // indirect
-	github.com/go-openapi/swag/yamlutils v0.28.0 // indirect
+	github.com/go-openapi/jsonreference v1.0.1 // indirect
+	github.com/go-openapi/swag v0.29.1 // indirect
+	github.com/go-openapi/swag/cmdutils v0.29.1 // indirect
+	github.com/go-openapi/swag/conv v0.29.1 // indirect
+	github.com/go-openapi/swag/fileutils v0.29.1 // indirect
+	github.com/go-openapi/swag/jsonutils v0.29.1 // indirect
+	github.com/go-openapi/swag/loading v0.29.1 // indirect
+	github.com/go-openapi/swag/mangling v0.29.1 // indirect
+	github.com/go-openapi/swag/netutils v0.29.1 // indirect
+	github.com/go-openapi/swag/pools v0.29.1 // indirect
+	github.com/go-openapi/swag/stringutils v0.29.1 // indirect
+	github.com/go-openapi/swag/typeutils v0.29.1 // indirect
+	github.com/go-openapi/swag/yamlutils v0.29.1 // indirect
 	github.com/godbus/dbus/v5 v5.2.2 // indirect
 	github.com/golang-jwt/jwt/v5 v5.3.1 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
@@ -91,7 +91,7 @@ require (
 	github.com/jonboulle/clockwork v0.5.0 // indirect
 	github.com/jpillora/backoff v1.0.0 // indirect
 	github.com/json-iterator/go v1.1.12 // indirect
-	github.com/kubernetes-csi/csi-lib-utils v0.22.0 // indirect
+	github.com/kubernetes-csi/csi-lib-utils v0.25.0 // indirect
 	github.com/kylelemons/godebug v1.1.0 // indirect
 	github.com/liggitt/tabwriter v0.0.0-20181228230101-89fcab3d43de // indirect
 	github.com/lithammer/dedent v1.1.0 // indirect
@@ -139,16 +139,16 @@ require (
 	github.com/x448/float16 v0.8.4 // indirect
 	github.com/xiang90/probing v0.0.0-20221125231312-a49e3df8f510 // indirect
 	github.com/xlab/treeprint v1.2.0 // indirect
-	go.etcd.io/bbolt v1.5.0 // indirect
-	go.etcd.io/etcd/api/v3 v3.7.2 // indirect
-	go.etcd.io/etcd/client/pkg/v3 v3.7.2 // indirect
-	go.etcd.io/etcd/client/v3 v3.7.2 // indirect
-	go.etcd.io/etcd/pkg/v3 v3.7.0 // indirect
-	go.etcd.io/etcd/server/v3 v3.7.0 // indirect
+	go.etcd.io/bbolt v1.5.1 // indirect
+	go.etcd.io/etcd/api/v3 v3.7.5 // indirect
+	go.etcd.io/etcd/client/pkg/v3 v3.7.5 // indirect
+	go.etcd.io/etcd/client/v3 v3.7.5 // indirect
+	go.etcd.io/etcd/pkg/v3 v3.7.5 // indirect
+	go.etcd.io/etcd/server/v3 v3.7.5 // indirect
 	go.etcd.io/raft/v3 v3.7.0 // indirect
 	go.opentelemetry.io/auto/sdk v1.2.1 // indirect
 	go.opentelemetry.io/contrib/instrumentation/github.com/emicklei/go-restful/otelrestful v0.69.0 // indirect
-	go.opentelemetry.io/contrib/instrumentation/google.golang.org/grpc/otelgrpc v0.70.0 // indirect
+	go.opentelemetry.io/contrib/instrumentation/google.golang.org/grpc/otelgrpc v0.71.0 // indirect
 	go.opentelemetry.io/contrib/instrumentation/net/http/otelhttp v0.72.0 // indirect
 	go.opentelemetry.io/otel v1.47.0 // indirect
 	go.opentelemetry.io/otel/exporters/otlp/otlptrace v1.47.0 // indirect
@@ -163,16 +163,16 @@ require (
 	go.uber.org/zap v1.28.0 // indirect
 	go.yaml.in/yaml/v2 v2.4.4 // indirect
 	go.yaml.in/yaml/v3 v3.0.5 // indirect
-	golang.org/x/crypto v0.58.0 // indirect
+	golang.org/x/crypto v0.60.0 // indirect
 	golang.org/x/exp v0.0.0-20260529124908-c761662dc8c9 // indirect
-	golang.org/x/net v0.62.0 // indirect
+	golang.org/x/net v0.64.0 // indirect
 	golang.org/x/oauth2 v0.37.0 // indirect
-	golang.org/x/sync v0.24.0 // indirect
-	golang.org/x/sys v0.49.0 // indirect
-	golang.org/x/term v0.47.0 // indirect
-	golang.org/x/text v0.43.0 // indirect
+	golang.org/x/sync v0.25.0 // indirect
+	golang.org/x/sys v0.50.0 // indirect
+	golang.org/x/term v0.48.0 // indirect
+	golang.org/x/text v0.44.0 // indirect
 	golang.org/x/time v0.16.0 // indirect
-	golang.org/x/tools v0.51.0 // indirect
+	golang.org/x/tools v0.52.0 // indirect
 	google.golang.org/genproto/googleapis/api v0.0.0-20261005182115-fad411399dd8 // indirect
 	google.golang.org/genproto/googleapis/rpc v0.0.0-20261005182115-fad411399dd8 // indirect
 	google.golang.org/grpc v1.85.0 // indirect
@@ -182,31 +182,31 @@ require (
 	gopkg.in/inf.v0 v0.9.1 // indirect
 	gopkg.in/natefinch/lumberjack.v2 v2.2.1 // indirect
 	k8s.io/apiextensions-apiserver v0.0.0 // indirect
-	k8s.io/apiserver v0.37.2 // indirect
-	k8s.io/cli-runtime v0.37.2 // indirect
-	k8s.io/cloud-provider v0.37.2 // indirect
+	k8s.io/apiserver v0.37.3 // indirect
+	k8s.io/cli-runtime v0.37.3 // indirect
+	k8s.io/cloud-provider v0.37.3 // indirect
 	k8s.io/cluster-bootstrap v0.0.0 // indirect
-	k8s.io/component-helpers v0.37.2 // indirect
-	k8s.io/controller-manager v0.37.2 // indirect
-	k8s.io/cri-api v0.37.2 // indirect
+	k8s.io/component-helpers v0.37.3 // indirect
+	k8s.io/controller-manager v0.37.3 // indirect
+	k8s.io/cri-api v0.37.3 // indirect
 	k8s.io/cri-client v0.0.0 // indirect
 	k8s.io/cri-streaming v0.0.0 // indirect
 	k8s.io/csi-translation-lib v0.0.0 // indirect
-	k8s.io/dynamic-resource-allocation v0.37.2 // indirect
+	k8s.io/dynamic-resource-allocation v0.37.3 // indirect
 	k8s.io/endpointslice v0.0.0 // indirect
 	k8s.io/externaljwt v0.0.0 // indirect
 	k8s.io/klog/v2 v2.140.0 // indirect
-	k8s.io/kms v0.37.2 // indirect
+	k8s.io/kms v0.37.3 // indirect
 	k8s.io/kube-aggregator v0.0.0 // indirect
 	k8s.io/kube-controller-manager v0.0.0 // indirect
 	k8s.io/kube-openapi v0.0.0-20260821135717-be32def86098 // indirect
 	k8s.io/kube-proxy v0.0.0 // indirect
 	k8s.io/kube-scheduler v0.0.0 // indirect
-	k8s.io/kubelet v0.37.2 // indirect
-	k8s.io/metrics v0.37.2 // indirect
+	k8s.io/kubelet v0.37.3 // indirect
+	k8s.io/metrics v0.37.3 // indirect
 	k8s.io/mount-utils v0.0.0 // indirect
 	k8s.io/pod-security-admission v0.0.0 // indirect
-	k8s.io/streaming v0.37.2 // indirect
+	k8s.io/streaming v0.37.3 // indirect
 	k8s.io/utils v0.0.0-20261023123148-ca04ba58ecab // indirect
 	sigs.k8s.io/apiserver-network-proxy/konnectivity-client v0.36.0 // indirect
 	sigs.k8s.io/json v0.0.0-20250730193827-2d320260d730 // indirect
@@ -220,70 +220,70 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-replace k8s.io/api => k8s.io/api v0.37.2
+replace k8s.io/api => k8s.io/api v0.37.3
 
-replace k8s.io/apiextensions-apiserver => k8s.io/apiextensions-apiserver v0.37.2
+replace k8s.io/apiextensions-apiserver => k8s.io/apiextensions-apiserver v0.37.3
 
-replace k8s.io/apimachinery => k8s.io/apimachinery v0.37.2
+replace k8s.io/apimachinery => k8s.io/apimachinery v0.37.3
 
-replace k8s.io/apiserver => k8s.io/apiserver v0.37.2
+replace k8s.io/apiserver => k8s.io/apiserver v0.37.3
 
-replace k8s.io/cli-runtime => k8s.io/cli-runtime v0.37.2
+replace k8s.io/cli-runtime => k8s.io/cli-runtime v0.37.3
 
-replace k8s.io/client-go => k8s.io/client-go v0.37.2
+replace k8s.io/client-go => k8s.io/client-go v0.37.3
 
-replace k8s.io/cloud-provider => k8s.io/cloud-provider v0.37.2
+replace k8s.io/cloud-provider => k8s.io/cloud-provider v0.37.3
 
-replace k8s.io/cluster-bootstrap => k8s.io/cluster-bootstrap v0.37.2
+replace k8s.io/cluster-bootstrap => k8s.io/cluster-bootstrap v0.37.3
 
-replace k8s.io/code-generator => k8s.io/code-generator v0.37.2
+replace k8s.io/code-generator => k8s.io/code-generator v0.37.3
 
-replace k8s.io/component-base => k8s.io/component-base v0.37.2
+replace k8s.io/component-base => k8s.io/component-base v0.37.3
 
-replace k8s.io/component-helpers => k8s.io/component-helpers v0.37.2
+replace k8s.io/component-helpers => k8s.io/component-helpers v0.37.3
 
-replace k8s.io/controller-manager => k8s.io/controller-manager v0.37.2
+replace k8s.io/controller-manager => k8s.io/controller-manager v0.37.3
 
-replace k8s.io/cri-api => k8s.io/cri-api v0.37.2
+replace k8s.io/cri-api => k8s.io/cri-api v0.37.3
 
-replace k8s.io/cri-client => k8s.io/cri-client v0.37.2
+replace k8s.io/cri-client => k8s.io/cri-client v0.37.3
 
-replace k8s.io/cri-streaming => k8s.io/cri-streaming v0.37.2
+replace k8s.io/cri-streaming => k8s.io/cri-streaming v0.37.3
 
-replace k8s.io/csi-translation-lib => k8s.io/csi-translation-lib v0.37.2
+replace k8s.io/csi-translation-lib => k8s.io/csi-translation-lib v0.37.3
 
-replace k8s.io/dynamic-resource-allocation => k8s.io/dynamic-resource-allocation v0.37.2
+replace k8s.io/dynamic-resource-allocation => k8s.io/dynamic-resource-allocation v0.37.3
 
-replace k8s.io/endpointslice => k8s.io/endpointslice v0.37.2
+replace k8s.io/endpointslice => k8s.io/endpointslice v0.37.3
 
-replace k8s.io/externaljwt => k8s.io/externaljwt v0.37.2
+replace k8s.io/externaljwt => k8s.io/externaljwt v0.37.3
 
-replace k8s.io/kms => k8s.io/kms v0.37.2
+replace k8s.io/kms => k8s.io/kms v0.37.3
 
-replace k8s.io/kube-aggregator => k8s.io/kube-aggregator v0.37.2
+replace k8s.io/kube-aggregator => k8s.io/kube-aggregator v0.37.3
 
-replace k8s.io/kube-controller-manager => k8s.io/kube-controller-manager v0.37.2
+replace k8s.io/kube-controller-manager => k8s.io/kube-controller-manager v0.37.3
 
-replace k8s.io/kube-proxy => k8s.io/kube-proxy v0.37.2
+replace k8s.io/kube-proxy => k8s.io/kube-proxy v0.37.3
 
-replace k8s.io/kube-scheduler => k8s.io/kube-scheduler v0.37.2
+replace k8s.io/kube-scheduler => k8s.io/kube-scheduler v0.37.3
 
-replace k8s.io/kubectl => k8s.io/kubectl v0.37.2
+replace k8s.io/kubectl => k8s.io/kubectl v0.37.3
 
-replace k8s.io/kubelet => k8s.io/kubelet v0.37.2
+replace k8s.io/kubelet => k8s.io/kubelet v0.37.3
 
-replace k8s.io/metrics => k8s.io/metrics v0.37.2
+replace k8s.io/metrics => k8s.io/metrics v0.37.3
 
-replace k8s.io/mount-utils => k8s.io/mount-utils v0.37.2
+replace k8s.io/mount-utils => k8s.io/mount-utils v0.37.3
 
-replace k8s.io/pod-security-admission => k8s.io/pod-security-admission v0.37.2
+replace k8s.io/pod-security-admission => k8s.io/pod-security-admission v0.37.3
 
-replace k8s.io/sample-apiserver => k8s.io/sample-apiserver v0.37.2
+replace k8s.io/sample-apiserver => k8s.io/sample-apiserver v0.37.3
 
-replace k8s.io/sample-cli-plugin => k8s.io/sample-cli-plugin v0.37.2
+replace k8s.io/sample-cli-plugin => k8s.io/sample-cli-plugin v0.37.3
 
-replace k8s.io/sample-controller => k8s.io/sample-controller v0.37.2
+replace k8s.io/sample-controller => k8s.io/sample-controller v0.37.3
 
-replace k8s.io/streaming => k8s.io/streaming v0.37.2
+replace k8s.io/streaming => k8s.io/streaming v0.37.3
 
 tool go.etcd.io/etcd/server/v3

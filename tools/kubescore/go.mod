@@ -1,6 +1,6 @@
 module noteworks.dev/tools/kubescore
 
-go 1.26.8
+go 1.27.0
 
 tool github.com/zegl/kube-score/cmd/kube-score
 

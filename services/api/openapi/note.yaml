@@ -1159,14 +1159,15 @@ components:
           description: Null for the top.
           type: [string, "null"]
           x-go-type: jsontext.Value
-          x-go-type-import: { path: github.com/go-json-experiment/json/jsontext }
+          x-go-type-import: { path: encoding/json/jsontext }
           x-go-type-skip-optional-pointer: true
         after:
           description: The sibling that it follows. Null makes it the first; without it, it is the last.
           type: [string, "null"]
           x-go-type: jsontext.Value
-          x-go-type-import: { path: github.com/go-json-experiment/json/jsontext }
+          x-go-type-import: { path: encoding/json/jsontext }
           x-go-type-skip-optional-pointer: true
+          x-omitempty: true
     MovePreview:
       type: object
       required: [gain, lose, owner, public]

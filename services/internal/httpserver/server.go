@@ -93,9 +93,12 @@ func New(name, addr string, h http.Handler, tel *telemetry.Telemetry, opts ...Op
 		ReadTimeout:       readTimeout,
 		WriteTimeout:      set.write,
 		IdleTimeout:       idleTimeout,
-		MaxHeaderBytes:    maxHeader + 8<<10, // above it, net/http answers with a bare 431; guard answers with a problem before that
 		ErrorLog:          slog.NewLogLogger(tel.Log.Handler(), slog.LevelDebug),
 		BaseContext:       func(net.Listener) context.Context { return telemetry.WithLog(context.Background(), tel.Log) },
+
+		// Above these, net/http answers with a bare 431. guard answers with a problem before that.
+		MaxHeaderBytes:      maxHeader + 8<<10,
+		MaxHeaderValueCount: maxHeader,
 	}
 	if s.certificate = set.certificate; s.certificate != nil {
 		s.certificate.tel = tel

@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/go-json-experiment/json/jsontext"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -87,7 +86,7 @@ func (j *job) replace(earlier *job) {
 
 // restOf returns nil if j must not wait. A damaged event neither waits nor replaces another one.
 func (t *throttle) restOf(j *job) *rest {
-	if t.intervals[j.Event.Type] == 0 || !jsontext.Value(j.Event.Data).IsValid() {
+	if t.intervals[j.Event.Type] == 0 || !j.Event.Data.IsValid() {
 		return nil
 	}
 	s := subject{j.Event.WorkspaceID, j.Event.Type, j.Event.Key}

@@ -1,11 +1,10 @@
 package live
 
 import (
+	"encoding/json/v2"
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 // The types of client frames by which a page reports.

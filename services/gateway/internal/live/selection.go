@@ -1,10 +1,9 @@
 package live
 
 import (
+	"encoding/json/v2"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 const (

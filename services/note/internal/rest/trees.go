@@ -3,9 +3,8 @@ package rest
 import (
 	"cmp"
 	"context"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"

@@ -3,13 +3,13 @@ package scim
 import (
 	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"maps"
 	"net/http"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"github.com/go-json-experiment/json/jsontext"
 	"github.com/scim2/filter-parser/v2"
 
 	"noteworks.dev/services/internal/errs"

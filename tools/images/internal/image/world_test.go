@@ -12,7 +12,7 @@ import (
 // fixture returns the files of the smallest repository from which images can be built.
 func fixture() map[string]string {
 	return map[string]string{
-		"go.mod":                               "module noteworks.dev\n\ngo 1.26\n",
+		"go.mod":                               "module noteworks.dev\n\ngo 1.27\n",
 		"LICENSE":                              "Do what you like.\n",
 		"services/internal/version/version.go": "package version\n\nvar released string\n\nfunc Of() string { return released }\n",
 		"services/user/main.go":                "package main\n\nimport (\n\t\"os\"\n\n\t\"noteworks.dev/services/internal/version\"\n)\n\nfunc main() { os.Stdout.WriteString(version.Of()) }\n",
