@@ -46,6 +46,8 @@ const chunks: Record<string, string[]> = {
   ],
   editor: ['data/saving/session.ts', 'features/comments/CommentedView.vue', 'features/editor/MarkdownEditor.vue'],
   yaml: ['lib/properties/read.ts', 'lib/properties/set.ts'],
+  // Reka UI would fetch a popover's content when it opens, and what is typed until then would be lost.
+  popover: ['Popover/PopoverContent.js', 'dist/PopoverContentNonModal.js'],
   properties: ['features/properties/PropertyForm.vue', 'features/views/NoteView.vue'],
 }
 

@@ -278,6 +278,25 @@ it('is written by somebody who knows no Markdown: heading, task, table, link and
   await ann.expectAccessibleInLightAndDark('by-mouse')
 })
 
+it('aligns a formula, keeps the size of one with a tag, and lets a wide one scroll', async () => {
+  const ann = await signedUp('Ann')
+  const formulas = [
+    String.raw`\begin{aligned} a+b+c&=1\\ x&=2+3+4+5 \end{aligned}`,
+    String.raw`\frac{1}{i}`,
+    String.raw`\frac{1}{i} \tag{1}`,
+    [...'abcdefghijklmnopqrst'].join('+'),
+  ]
+  await ann.writes('Formulas', `${formulas.map((tex) => `$$\n${tex}\n$$\n\n`).join('')}End`)
+  await ann.page.setViewportSize({ width: 390, height: 740 })
+  await ann.body.locator('math').nth(3).waitFor()
+  await ann.screenshot('formulas-phone')
+  const [upper, lower] = await ann.body.locator('mo', { hasText: '=' }).all()
+  expect((await upper!.boundingBox())!.x).toBeCloseTo((await lower!.boundingBox())!.x, 0)
+  const [plain, tagged] = await ann.body.locator('mfrac').all()
+  expect((await tagged!.boundingBox())!.height).toBeCloseTo((await plain!.boundingBox())!.height, 0)
+  expect((await ann.body.boundingBox())!.width).toBeLessThan(390)
+})
+
 it('draws code, formulas and boxes in writing and in reading, as the content policy allows', async () => {
   const ann = await signedUp('Ann')
   const { page } = ann

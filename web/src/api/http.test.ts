@@ -31,7 +31,8 @@ describe('a request', () => {
   it('carries a fresh sampled trace and its JSON', async () => {
     const fetcher = fetching(json({ ok: true }), json({ ok: true }))
     const send = sender(fetcher)
-    expect(await send('/a', { method: 'POST', query: { q: 'ü &', none: undefined }, body: { x: 1 } })).toEqual({ ok: true })
+    const query = { q: 'ü &', none: undefined, cursor: null }
+    expect(await send('/a', { method: 'POST', query, body: { x: 1 } })).toEqual({ ok: true })
     await send('/a')
     const [first, second] = fetcher.mock.calls.map((call) => headersOf(call).get('traceparent'))
     expect(first).toMatch(/^00-(?!0{32})[0-9a-f]{32}-[0-9a-f]{16}-01$/)

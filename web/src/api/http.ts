@@ -5,7 +5,8 @@ import { newTrace, type Trace } from './trace'
 
 export interface Request {
   method?: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE'
-  query?: Record<string, string | number | boolean | undefined>
+  /** Empty values are left out. A list that was kept on the device has null as its first cursor. */
+  query?: Record<string, string | number | boolean | null | undefined>
   /** Sent as JSON, or as it is if it is a Blob. */
   body?: unknown
   headers?: Record<string, string>
@@ -89,7 +90,7 @@ function either(...signals: AbortSignal[]): AbortSignal {
 function queryOf(query: Request['query'] = {}): string {
   const params = new URLSearchParams()
   for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined && value !== '') params.set(name, String(value))
+    if (value !== undefined && value !== null && value !== '') params.set(name, String(value))
   }
   const text = params.toString()
   return text && `?${text}`

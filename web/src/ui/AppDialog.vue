@@ -2,6 +2,7 @@
 import { X } from '@lucide/vue'
 import { DialogClose, DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 import { watch } from 'vue'
+import { menuButtonOf } from './focus'
 import { isForInputMethod } from './inputMethod'
 
 defineProps<{ title: string; description?: string; hideTitle?: boolean; wide?: boolean; full?: boolean; top?: boolean }>()
@@ -23,10 +24,7 @@ function focusFirst(event: Event) {
 const open = defineModel<boolean>('open', { required: true })
 
 /** A menu's item is gone when the dialog closes, so the menu's button takes its place as the opener. */
-function leaveMenu() {
-  const button = document.activeElement?.closest('[role=menu]')?.getAttribute('aria-labelledby')
-  if (button) document.getElementById(button)?.focus()
-}
+const leaveMenu = () => menuButtonOf(document.activeElement)?.focus()
 watch(open, (is) => is && leaveMenu(), { immediate: true })
 </script>
 

@@ -30,6 +30,14 @@ it.each([
   expect(await focusedId()).toBe(wanted)
 })
 
+it('moves the focus from a removed menu to its button', async () => {
+  const menu = '<div id="menu" role="menu" aria-labelledby="button"><button id="item"></button></div>'
+  document.body.insertAdjacentHTML('beforeend', menu)
+  element('item').focus()
+  element('menu').remove()
+  expect(await focusedId()).toBe('button')
+})
+
 it('leaves the focus where a component has put it', async () => {
   element('panel').remove()
   element('field').focus()

@@ -24,4 +24,16 @@ export function toMathCore(formula: HTMLElement): void {
     row.append(...enclosure.childNodes)
     enclosure.replaceWith(row)
   }
+  for (const table of formula.querySelectorAll('mtable[columnalign]')) alignColumns(table)
+  // A formula with \tag is a table, whose cells have the style of inline formulas.
+  formula.querySelector('[display=block] > semantics > mtable[width]')?.setAttribute('displaystyle', 'true')
+}
+
+function alignColumns(table: Element): void {
+  const sides = table.getAttribute('columnalign')!.split(' ')
+  for (const row of table.children) {
+    for (const [column, cell] of [...row.children].entries()) {
+      cell.setAttribute('columnalign', sides[column] ?? sides.at(-1)!)
+    }
+  }
 }

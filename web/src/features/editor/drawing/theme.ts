@@ -117,6 +117,7 @@ export const theme = EditorView.theme({
   '.cm-content .cm-line.nw-whole.nw-code': { padding: '0', backgroundColor: 'transparent' },
   // Not blocks: there would be an empty line above and below.
   '.nw-diagram, .nw-view, .formula-block': { display: 'inline-block', width: '100%', verticalAlign: 'top' },
+  '.formula-block': { contain: 'inline-size' }, // a wide one scrolls, and does not widen the note
   '.nw-footnote': { color: 'var(--text-muted)', fontSize: '0.9375rem' },
   '.nw-footnote-mark': { fontSize: '0.75em', lineHeight: '0', verticalAlign: 'super', color: 'var(--accent)' },
   '.nw-fold-sign::before': { content: '"▾ "' },
