@@ -147,7 +147,7 @@ func unavailable(err error) bool {
 		return unavailableState(code)
 	}
 	return errors.Is(err, errNoConnection) || errors.Is(err, driver.ErrBadConn) ||
-		errors.As(err, &network) || pgconn.SafeToRetry(err) ||
+		errors.As(err, &network) || pgconn.SafeToRetry(err) || errors.Is(err, pgconn.ErrConnClosed) ||
 		errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, net.ErrClosed)
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"go.opentelemetry.io/otel/codes"
 	"gorm.io/gorm"
 
@@ -51,6 +52,14 @@ func requireUnavailable(t *testing.T, what string, do func() error) {
 	if !errors.As(err, &known) || known.Kind != errs.KindUnavailable || known.RetryAfter <= 0 {
 		t.Errorf("%s: %v, want unavailable with a delay", what, err)
 	}
+}
+
+func TestAConnectionThatClosesDuringAnAnswerIsUnavailable(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	requireUnavailable(t, "a transaction", func() error {
+		return w.DB.Tx(t.Context(), func(*gorm.DB) error { return pgconn.ErrConnClosed })
+	})
 }
 
 func TestAFullDiskHasItsOwnCode(t *testing.T) {
