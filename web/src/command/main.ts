@@ -27,7 +27,9 @@ interface Answer {
 }
 
 const send: Send = async <T>(path: string, { method = 'GET', query = {}, body }: Request = {}) => {
-  const asked = Object.entries(query).flatMap(([name, value]) => (value === undefined || value === '' ? [] : `${name}=${encodeURIComponent(value)}`))
+  const asked = Object.entries(query).flatMap(([name, value]) =>
+    value === undefined || value === null || value === '' ? [] : `${name}=${encodeURIComponent(value)}`,
+  )
   const isFile = body instanceof HostBlob
   const request = JSON.stringify({ method, path: path + (asked.length ? `?${asked.join('&')}` : ''), isFile })
   const sent = isFile ? body.bytes().toBase64() : body === undefined ? '' : JSON.stringify(body)
