@@ -51,6 +51,7 @@ CLUSTER_PARTS := $(TOOLS)/coredns $(TOOLS)/storage $(TOOLS)/firewall
 chart_image = $(1):$(shell sed -n 's/^appVersion: "\(.*\)"/\1/p' charts/noteworks/charts/$(notdir $(1))/Chart.yaml)
 # They also stand in for the images of the releases from which tests upgrade.
 RELEASED_POSTGRES := docker.io/library/postgres:18.4
+RELEASED_NATS := docker.io/library/nats:2.15.2
 RELEASED_JAEGER := docker.io/jaegertracing/jaeger:2.13.0
 
 .PHONY: cluster-images
@@ -78,7 +79,8 @@ $(CLUSTER)/nats.tar: go.sum charts/noteworks/charts/nats/Chart.yaml
 	@$(say) 'making the image of NATS'
 	@mkdir -p $(CLUSTER)
 	@go build -ldflags='-s -w' -o $(CLUSTER)/nats-server github.com/nats-io/nats-server/v2
-	@go run ./tools/archive -ref $(call chart_image,docker.io/library/nats) -out $@ -user 0:0 -entrypoint /nats-server $(CLUSTER)/nats-server:/nats-server
+	@go run ./tools/archive -ref '$(call chart_image,docker.io/library/nats) $(RELEASED_NATS)' -out $@ -user 0:0 \
+		-entrypoint /nats-server $(CLUSTER)/nats-server:/nats-server
 
 # Jaeger's module has no UI. Without micromamba, this image has only the receivers and the query API.
 JAEGER_PAGES := $(if $(shell command -v micromamba),.tools/jaeger-pages)
