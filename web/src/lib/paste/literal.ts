@@ -17,11 +17,14 @@ export const literal = (text: string) => withoutFlags(text).replace(/[!-/:-@[-`{
 /** The flags of characters that would join a mark of the same kind beside them. */
 const joining = /\ufdd0(?=([*~=])\ufdd1\1|`.?`)|(?<=(?<!\ufdd0)([*~=]))\ufdd0(?=\2)|(?<=`)\ufdd0(?=`)/g
 
+/** The flag before text that looks like a link or a picture. An import reads more addresses than the page does. */
+const linkShaped = /\ufdd0(?=\[[^[\]]*(?:\[[^[\]]*\][^[\]]*){0,1000}\ufdd0\]\ufdd0\(|<img\s)/gi
+
 /** How often to look for marks. Only text that consists of nested marks needs more than a few. */
 const rounds = 10
 
 /**
- * Puts backslashes before the characters that Markdown would take for marks, and before no others.
+ * Puts backslashes before the characters that Markdown would take for marks or links, and before no others.
  * Removes marks for formats that Markdown would not read. The editor's parser finds both; it agrees
  * with the page.
  */
@@ -30,7 +33,7 @@ export function escapeMarks(source: string): string {
   let text = source.replace(joining, '\\')
   for (let round = 0; round < rounds; round++) {
     const next = corrected(text)
-    if (next === text) return withoutFlags(text)
+    if (next === text) return withoutFlags(text.replace(linkShaped, '\\'))
     text = next
   }
   return text.replaceAll(literalFlag, '\\').replace(/\ufdd1[*~=]+/g, '')

@@ -56,7 +56,7 @@ function wiki([, mark, inside]: string[]): Link {
 
 /** Pictures come first, because links can have them as their text. */
 const forms: [RegExp, (found: string[]) => Link][] = [
-  [/<img\s[^<>]*>/gi, tag],
+  [/(?<!\\)<img\s[^<>]*>/gi, tag],
   [new RegExp(String.raw`(?<!\\)(!)${inBrackets}`, 'g'), inline],
   [new RegExp(String.raw`(?<![\\!])()${inBrackets}`, 'g'), inline],
   [/(?<!\\)(!?)\[\[([^[\]\n]+)\]\]/g, wiki],

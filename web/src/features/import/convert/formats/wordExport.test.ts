@@ -39,3 +39,15 @@ it('a note that is exported to Word comes back as it was, below its title', asyn
   expect(workspace.notes.map((note) => [note.title, note.body])).toEqual([['Terms', `# Terms\n\n${body}`]])
   expect(report).toEqual([])
 })
+
+it.each([
+  String.raw`See \[the plan](foo.md) here`,
+  String.raw`Call a\[i](std::move(x)) here`,
+  String.raw`See !\[chart](x.png) here`,
+  String.raw`See \<img src=cid:x alt=chart> here`,
+])('text that looks like a link or a picture stays text: %s', async (body) => {
+  const workspace = new Workspace()
+  const { report } = await workspace.imports({ 'Terms.docx': await wordBytesOf({ title: 'Terms', body }) })
+  expect(workspace.notes[0]!.body).toBe(`# Terms\n\n${body}`)
+  expect(report).toEqual([])
+})
