@@ -2,8 +2,8 @@ apiVersion: v2
 name: noteworks-platform
 description: "All of Noteworks in one release: the custom resources, the operator, and the stack for shared workspaces"
 type: application
-version: 0.8.0
-appVersion: "0.8.0"
+version: 0.9.0
+appVersion: "0.9.0"
 kubeVersion: ">=1.30.0-0"
 home: https://noteworks.dev
 keywords: [notes, wiki, markdown, collaboration, self-hosted, multi-tenant, operator]
@@ -24,11 +24,11 @@ annotations:
 # Helm follows the symbolic links in charts/. Flux leaves those out, and follows the repositories.
 dependencies:
   - name: noteworks-crds
-    version: 0.8.0
+    version: 0.9.0
     repository: file://../noteworks-crds
   - name: noteworks
-    version: 0.8.0
+    version: 0.9.0
     repository: file://../noteworks
   - name: noteworks-operator
-    version: 0.8.0
+    version: 0.9.0
     repository: file://../noteworks-operator

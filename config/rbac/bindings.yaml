@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
@@ -34,7 +34,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
   name: noteworks-operator-edit
@@ -59,7 +59,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -78,7 +78,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator
   namespace: noteworks
 roleRef:

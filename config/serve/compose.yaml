@@ -1,7 +1,7 @@
-# The image comes from `make package-image` and `docker load --input dist/images/noteworks-0.8.0.tar`.
+# The image comes from `make package-image` and `docker load --input dist/images/noteworks-0.9.0.tar`.
 services:
   noteworks:
-    image: noteworks/noteworks:0.8.0
+    image: noteworks/noteworks:0.9.0
     pull_policy: never # that name on Docker Hub does not belong to this project
     # Your own. Without --url, it is at http://this-machine:8080. `docker compose logs` shows the first password.
     command: [--url, "https://notes.example.com", --owner, "ann@example.com"]

@@ -22,6 +22,7 @@ func All() []Release {
 		{Commit: "d4dede8f", Version: "0.5.0", DataFormat: 12},
 		{Commit: "f3a4ff3d", Version: "0.6.0", DataFormat: 13},
 		{Commit: "dd748ea5", Version: "0.7.0", DataFormat: 14},
+		{Commit: "c08f8bf1", Version: "0.8.0", DataFormat: 15},
 	}
 }
 
