@@ -1,11 +1,13 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
+	"github.com/golang-jwt/jwt/v5"
 	"golang.org/x/time/rate"
 
 	"noteworks.dev/services/internal/bucket"
@@ -39,6 +41,8 @@ type Config struct {
 	FilesPreviousURL string `env:"FILES_PREVIOUS_URL"`
 	// FilesRetention is how far back the database can be recovered and still find its files.
 	FilesRetention time.Duration `env:"FILES_RETENTION" envDefault:"720h"`
+	// InstallationID tells this installation from a copy that has the same FilesURL.
+	InstallationID string `env:"INSTALLATION_ID"`
 	// Reserve is the space that files must leave free on the database's disk; nil for none. Only the
 	// single binary sets it, because no other program can see that disk.
 	Reserve *disk.Reserve `env:"-"`
@@ -89,6 +93,21 @@ func (c *Config) Validate() error {
 		check.FailIf(err != nil, "FILES_PREVIOUS_URL", fmt.Sprintf("cannot be used (%v)", err), "an earlier FILES_URL")
 	}
 	return check.Err()
+}
+
+// installation returns the installation's id. On Kubernetes, it is the UID of the service account: all replicas
+// have it, and a copy gets a new one, even if it has all Secrets.
+func (c *Config) installation() string {
+	var claims struct {
+		jwt.RegisteredClaims
+		Kubernetes struct {
+			Account struct {
+				UID string `json:"uid"`
+			} `json:"serviceaccount"`
+		} `json:"kubernetes.io"`
+	}
+	_, _, _ = jwt.NewParser().ParseUnverified(c.User.Token.Reveal(), &claims) // elsewhere, our token is no JWT
+	return cmp.Or(c.InstallationID, claims.Kubernetes.Account.UID, "unnamed")
 }
 
 func (c *Config) webhookKeys() secret.Keys { return secret.ParseKeys(c.WebhooksSecret.Reveal()) }

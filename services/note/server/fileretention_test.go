@@ -96,3 +96,16 @@ func TestDeletedFilesStayAsLongAsTheDatabaseCanBeRecovered(t *testing.T) {
 	w.requireObjectsAfter(retention-time.Hour, folder, 1)
 	w.requireObjectsAfter(2*time.Hour, folder, 0)
 }
+
+func TestACopyWithTheSameFolderDeletesNothingWhileTheOriginalUsesIt(t *testing.T) {
+	t.Parallel()
+	folder := t.TempDir()
+	w := withTwoFiles(t, folder, 0)
+	w.requireObjectsAfter(0, folder, 2)
+	w.cfg.InstallationID = "copy"
+	w.restart()
+
+	w.deleteWorkspace()
+	w.requireObjectsAfter(47*time.Hour, folder, 2)
+	w.requireObjectsAfter(2*time.Hour, folder, 0) // the original is gone
+}

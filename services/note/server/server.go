@@ -123,7 +123,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	db := &postgres.DB{DB: s.db, Outbox: s.outbox, Clock: cfg.Now}
 	contents := &storage.Storage{
 		DB: db, Home: cfg.FilesURL, Previous: cfg.FilesPreviousURL, Retention: cfg.FilesRetention, Log: tel.Log,
-		Reserve: cfg.Reserve,
+		Reserve: cfg.Reserve, Installation: cfg.installation(),
 	}
 	s.listen(db)
 	s.work(db, contents)
@@ -192,7 +192,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	workspaces := func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) }
 	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, workspaces)
 	s.jobs.InEach(time.Hour, webhook.Encrypt{}, workspaces)
-	s.jobs.InEach(time.Hour, storage.DeleteObjects{}, contents.WithUnused)
+	s.jobs.InEach(time.Hour, storage.DeleteObjects{}, contents.WithObjects)
 	s.jobs.Every(storage.KeepObjects, "delete-leftovers", contents.DeleteLeftovers)
 }
 

@@ -139,7 +139,8 @@ func (s *Storage) move(ctx context.Context, o object) error {
 	return s.write(ctx, to)
 }
 
-// DeleteObjects is the job that deletes the objects that nothing has used for KeepObjects plus the retention.
+// DeleteObjects is the job that deletes the objects that nothing has used for KeepObjects plus the retention,
+// unless another installation uses the workspace's objects there.
 type DeleteObjects struct{}
 
 // Kind implements job.Job.
@@ -148,15 +149,16 @@ func (DeleteObjects) Kind() string { return "delete-objects" }
 // Queue implements job.Job.
 func (DeleteObjects) Queue() string { return queue }
 
-// WithUnused returns the workspaces that may need the job, also deleted ones.
-func (s *Storage) WithUnused(ctx context.Context) ([]string, error) {
-	return s.DB.WorkspacesWith(ctx, &object{}, "state <> 'used' and place in (?, ?)", s.Home, s.Previous)
+// WithObjects returns the workspaces that need the job, also deleted ones.
+func (s *Storage) WithObjects(ctx context.Context) ([]string, error) {
+	return s.DB.WorkspacesWith(ctx, &object{}, "place in (?, ?)", s.Home, s.Previous)
 }
 
 // DeleteObjects runs the job.
 func (s *Storage) DeleteObjects(ctx context.Context, in note.WorkspaceID, _ DeleteObjects) error {
-	return job.Repeat(ctx, func() (bool, error) {
-		unused, err := s.unused(ctx, in, s.DB.Now())
+	places, unreachable := s.ownPlaces(ctx, in)
+	err := job.Repeat(ctx, func() (bool, error) {
+		unused, err := s.unused(ctx, in, places, s.DB.Now())
 		if err != nil {
 			return false, err
 		}
@@ -168,6 +170,7 @@ func (s *Storage) DeleteObjects(ctx context.Context, in note.WorkspaceID, _ Dele
 		}
 		return len(unused) == postgres.Batch, nil
 	})
+	return errors.Join(unreachable, err)
 }
 
 // DropObjects has all objects of a workspace deleted after the retention, and a day later those that

@@ -160,16 +160,21 @@ func (s *Storage) misplacedIn(ctx context.Context, workspace note.WorkspaceID) (
 	return count, err
 }
 
-// unused returns a batch of objects that can be deleted.
-func (s *Storage) unused(ctx context.Context, workspace note.WorkspaceID, now time.Time) (all []object, err error) {
+// expiry returns the time since which an object must be unused to be deleted now.
+func (s *Storage) expiry(now time.Time) time.Time { return now.Add(-KeepObjects).Add(-s.Retention) }
+
+// unused returns a batch of objects that can be deleted in these places.
+func (s *Storage) unused(
+	ctx context.Context, workspace note.WorkspaceID, places []string, now time.Time,
+) (all []object, err error) {
 	err = s.DB.In(ctx, workspace, func(tx *gorm.DB) error {
 		// Nobody continues what was begun before the setting changed.
 		abandoned := tx.Where("state = 'begun' and place <> ? and since < ?", s.Home, now.Add(-KeepObjects))
 		if err := retire(abandoned, now); err != nil {
 			return err
 		}
-		return tx.Where("state = 'unused' and since <= ?", now.Add(-KeepObjects).Add(-s.Retention)).
-			Where("place in (?, ?)", s.Home, s.Previous).Limit(postgres.Batch).Find(&all).Error
+		return tx.Where("state = 'unused' and since <= ?", s.expiry(now)).
+			Where("place in ?", places).Limit(postgres.Batch).Find(&all).Error
 	})
 	return all, err
 }

@@ -36,6 +36,8 @@ type Storage struct {
 	// Previous is an earlier Home, or empty. Objects are deleted only in these two. Rows can name other
 	// places, but those may be another installation's, whose database was copied.
 	Previous string
+	// Installation is the id of this one, which a copy of the database does not share.
+	Installation string
 	// Retention delays the deletion of each object, so that a recovered database finds its files.
 	Retention time.Duration
 	// Reserve is the space that contents must leave free on the database's disk; may be nil.
