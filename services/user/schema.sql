@@ -663,7 +663,10 @@ CREATE TABLE public.workspaces (
     scim_hash bytea,
     scim_since timestamp with time zone,
     second_factor boolean DEFAULT false NOT NULL,
-    apps_forbidden boolean DEFAULT false NOT NULL
+    apps_forbidden boolean DEFAULT false NOT NULL,
+    backed_up_at timestamp with time zone,
+    backup_failure text DEFAULT ''::text NOT NULL,
+    backup_expected_at timestamp with time zone
 );
 
 ALTER TABLE ONLY public.workspaces FORCE ROW LEVEL SECURITY;

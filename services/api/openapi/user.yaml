@@ -832,6 +832,15 @@ paths:
             text/csv: { schema: { type: string } }
             application/jsonl: { schema: { type: string } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/backup:
+    get:
+      operationId: getBackupStatus
+      summary: When the workspace was last backed up (owner, administrator)
+      responses:
+        "200":
+          description: What the backups have reported. Backups of whole databases report nothing.
+          content: { application/json: { schema: { $ref: "#/components/schemas/BackupStatus" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/archive:
     get:
       operationId: downloadArchive
@@ -1219,6 +1228,13 @@ components:
         fixed: { type: boolean, description: "A flag, a chart value or the NoteWorkspace sets these rules. The owner cannot change them." }
         openToStrangers: { type: boolean, description: "Anybody can sign up with a password, at another address than localhost." }
         publicUrl: { type: string, description: "The address for links that are passed on, if the installation has one." }
+    BackupStatus:
+      type: object
+      required: [overdue]
+      properties:
+        backedUpAt: { type: string, format: date-time, description: "When the last backup was written, if any was." }
+        failure: { type: string, description: "Why the latest scheduled backup failed, if it did: no-room or failed." }
+        overdue: { type: boolean, description: "There has been no backup for two days." }
     JoinLinkDraft:
       type: object
       required: [expiresInDays]

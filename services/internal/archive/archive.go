@@ -55,6 +55,8 @@ type Workspace struct {
 	Title string `json:"title"`
 	// DataID is the identity of its data. It is empty without the operator, and before release 0.5.0.
 	DataID string `json:"dataId,omitempty"`
+	// Installation is the id of the one whose backup this is. It is empty in downloads, and before release 0.9.0.
+	Installation string `json:"installation,omitempty"`
 	// NotArchived is nil in archives of 0.7.0 and earlier releases.
 	NotArchived *NotArchived `json:"notArchived,omitempty"`
 }

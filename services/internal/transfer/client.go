@@ -79,7 +79,7 @@ func (c Client) Describe(ctx context.Context, slug, workspace string) (service s
 		Entries: m.GetEntries(), Workspace: m.GetWorkspaceId(), Title: m.GetTitle(), People: m.GetPersonIds(),
 		Version: m.GetVersion(), IdentityProvider: m.GetIdentityProvider(), Data: m.GetData(), Access: m.GetAccess(),
 		Indexing: m.GetIndexing(), HasWebhooks: m.GetHasWebhooks(), WebhooksDisabled: m.GetWebhooksDisabled(),
-		Webhooks: m.GetWebhooks(), Errands: m.GetErrands(),
+		Webhooks: m.GetWebhooks(), Errands: m.GetErrands(), SendsMail: m.GetSendsMail(), SendsPush: m.GetSendsPush(),
 	}, nil
 }
 

@@ -30,12 +30,17 @@ const operatorName, backupName = "operator", "backup"
 // Mount adds the service with this name to s.
 func Mount(s *rpc.Server, name string, store Store, state State, tel *telemetry.Telemetry) {
 	s.Mount(archivev1connect.NewArchiveServiceHandler(service{name, store, state, tel.Log.With(telemetry.Component("archive"))}, s.Options()...))
-	for _, caller := range []string{admin.CallerName, operatorName, backupName} {
-		s.Allow(caller, archivev1connect.ArchiveServiceDescribeWorkspaceProcedure,
-			archivev1connect.ArchiveServiceDumpWorkspaceProcedure, archivev1connect.ArchiveServiceLoadWorkspaceProcedure)
-	}
+	Allow(s, archivev1connect.ArchiveServiceDescribeWorkspaceProcedure,
+		archivev1connect.ArchiveServiceDumpWorkspaceProcedure, archivev1connect.ArchiveServiceLoadWorkspaceProcedure)
 	s.Allow(admin.CallerName, archivev1connect.ArchiveServiceFreezeWorkspaceProcedure)
 	s.Allow(operatorName, archivev1connect.ArchiveServiceFreezeWorkspaceProcedure)
+}
+
+// Allow lets all callers that back up workspaces use these procedures.
+func Allow(s *rpc.Server, procedures ...string) {
+	for _, caller := range []string{admin.CallerName, operatorName, backupName} {
+		s.Allow(caller, procedures...)
+	}
 }
 
 // DescribeWorkspace implements archivev1connect.ArchiveServiceHandler.
@@ -48,7 +53,7 @@ func (s service) DescribeWorkspace(ctx context.Context, req *connect.Request[arc
 		Service: s.name, Entries: d.Entries, WorkspaceId: d.Workspace, Title: d.Title, PersonIds: d.People,
 		Version: version.Of(), IdentityProvider: d.IdentityProvider, Access: d.Access,
 		Data: d.Data, Indexing: d.Indexing, HasWebhooks: d.HasWebhooks, WebhooksDisabled: d.WebhooksDisabled,
-		Webhooks: d.Webhooks, Errands: d.Errands,
+		Webhooks: d.Webhooks, Errands: d.Errands, SendsMail: d.SendsMail, SendsPush: d.SendsPush,
 	}), nil
 }
 

@@ -36,6 +36,8 @@ type Description struct {
 	People           []string
 	// IdentityProvider is its issuer, if there is one.
 	IdentityProvider string
+	// SendsMail and SendsPush are settings of the user service, which a move checks.
+	SendsMail, SendsPush bool
 	// Access is only from the user service, and nil from 0.7.0 and earlier releases.
 	Access *archivev1.Access
 	// Errands are only from the user service; see Join.

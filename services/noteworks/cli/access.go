@@ -13,6 +13,8 @@ import (
 // run, it is stored there, readable only for its owner.
 type Access struct {
 	Token string `json:"token"`
+	// Installation is the id that its archives name.
+	Installation string `json:"installation"`
 	// Services maps each service to the URL of its internal port.
 	Services map[string]string `json:"services"`
 	// Operations maps each service to the URL of its port with /livez, /readyz and /metrics.

@@ -8,10 +8,13 @@ import (
 	"strings"
 	"time"
 
+	"connectrpc.com/connect"
 	"github.com/spf13/pflag"
 
+	adminv1 "noteworks.dev/services/api/gen/admin/v1"
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/dataid"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/noteworks/command"
@@ -27,9 +30,18 @@ func archiveFlags(o *options, f *pflag.FlagSet) {
 	f.DurationVar(&o.waitFor, "wait-for", 0, "how long to wait for a service that cannot be reached at first")
 }
 
+func installationFlag(o *options, f *pflag.FlagSet) {
+	f.StringVar(&o.installation, "installation", "", "the id that the archive names; by default that of --data")
+}
+
 func backupFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
-	f.IntVar(&o.keep, "keep", 0, "number of archives to keep in the same folder or bucket; older ones are deleted (0 keeps all)")
+	installationFlag(o, f)
+	f.IntVar(&o.policy.Keep, "keep", 0,
+		"number of archives to keep in the same folder or bucket; older ones are deleted (0 keeps all)")
+	f.StringArrayVar(&o.policy.RecoveredFrom, "recovered-from", nil,
+		"let --keep also count the archives of this lost installation (may be repeated)")
+	f.StringVar(&o.store, "store", "", "fail if the nightly archives below this folder would take over half of its room")
 	f.StringVar(&o.dataID, "data-id", "", "fail unless the workspace's data has this identity")
 	f.BoolVar(&o.salvage, "salvage", false, "write what is left of a workspace whose data is missing")
 }
@@ -82,27 +94,53 @@ func backup(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	if s.keep < 0 || s.keep > 0 && !retention.Applies(path) {
+	if keep := s.policy.Keep; keep < 0 || keep > 0 && !retention.Applies(path) {
 		return command.Misused("--keep is a number of archives that are named by their time, such as 20261224T030000Z.zip")
 	}
-	user, note, err := s.services(ctx)
+	result, err := s.backUpAndPrune(ctx, path)
+	s.recordBackup(ctx, err)
 	if err != nil {
 		return err
+	}
+	return s.summarize(path, result)
+}
+
+func (s *session) backUpAndPrune(ctx context.Context, path string) (summary, error) {
+	user, note, err := s.services(ctx)
+	if err != nil {
+		return summary{}, err
 	}
 	written, err := s.backUp(ctx, path, stack{user, note})
 	if err != nil {
-		return err
+		return summary{}, err
 	}
 	result := summaryOf(written)
 	if err := written.Close(); err != nil { // before the other archives take memory
-		return err
+		return summary{}, err
 	}
-	if s.keep > 0 {
-		if result.listing, err = prune(ctx, path, s.keep); err != nil {
-			return err
-		}
+	if s.policy.Keep > 0 {
+		result.listing, err = prune(ctx, path, s.policy)
 	}
-	return s.summarize(path, result)
+	return result, err
+}
+
+// recordBackup tells the user service how a backup has ended, for the workspace's owner. Only a backup with --keep
+// runs unattended, so the failure of another one is not recorded.
+func (s *session) recordBackup(ctx context.Context, failure error) {
+	if failure != nil && s.policy.Keep == 0 {
+		return
+	}
+	request := &adminv1.RecordBackupRequest{Workspace: s.workspace, Outcome: adminv1.BackupOutcome_BACKUP_OUTCOME_WRITTEN}
+	switch {
+	case errors.Is(failure, errNoRoom), disk.IsFull(failure):
+		request.Outcome = adminv1.BackupOutcome_BACKUP_OUTCOME_NO_ROOM
+	case failure != nil:
+		request.Outcome = adminv1.BackupOutcome_BACKUP_OUTCOME_FAILED
+	}
+	// An error does not change the backup's result. The owner then sees the age of the last one that was recorded.
+	_, _ = askOne(s, func(t target) (*connect.Response[adminv1.RecordBackupResponse], error) {
+		return t.backups.RecordBackup(ctx, connect.NewRequest(request))
+	})
 }
 
 var errDataMissing = errors.New("the workspace's data is missing from a database, so no archive is written")
@@ -113,6 +151,10 @@ func (s *session) backUp(ctx context.Context, path string, from stack) (*archive
 		return nil, errDataMissing
 	}
 	return s.write(ctx, path, func(to io.Writer) error {
+		to, err := s.withinRoom(ctx, path, from, to)
+		if err != nil {
+			return err
+		}
 		if _, err := s.collect(ctx, from.user, from.note, to); err != nil {
 			return err
 		}
@@ -140,6 +182,7 @@ func (s *session) collect(ctx context.Context, user, note service, to io.Writer)
 	}
 	from := transfer.Parts{Workspace: user.Workspace, Describe: describe, DumpUser: user.dump, DumpNote: note.dump}
 	source := transfer.Source(s.workspace, user.Description, note.Description)
+	source.Installation = s.installation
 	return transfer.Join(ctx, from, source, io.MultiWriter(to, s.progress.Of("written")))
 }
 

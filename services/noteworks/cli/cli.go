@@ -51,7 +51,7 @@ func definitions() []definition {
 		{"backup", "FILE", "write a workspace to an archive, without downtime", backupFlags, backup},
 		{"restore", "FILE", "restore an archive into a new workspace", restoreFlags, restore},
 		{copyCommand, "FILE", "fill an empty workspace from a frozen one or an archive", copyFlags, copyWorkspace},
-		{listCommand, "FILE", "list the archives in the folder of a file", nil, listArchives},
+		{listCommand, "FILE", "list the archives in the folder of a file", installationFlag, listArchives},
 		{foldersCommand, "FILE", "list the workspaces in the store that a file is in", nil, listFolders},
 		{markCommand, "FILE", "note in the folder of a file that its workspace was deleted", nil, markDeleted},
 		{"archive verify", "FILE", "verify an archive; needs no running server", nil, verify},

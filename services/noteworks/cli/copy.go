@@ -25,6 +25,7 @@ import (
 
 func copyFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
+	installationFlag(o, f)
 	f.StringArrayVar(&o.toServers, "to-server", nil, "like --server, for the target")
 	f.StringArrayVar(&o.toTokenFiles, "to-token-file", nil, "like --token-file, for the target")
 	f.StringVar(&o.toID, "to-id", "", "the workspace's id in the target")
@@ -160,18 +161,33 @@ func (s *session) stacks(ctx context.Context) (from, to stack, err error) {
 	if to.user, to.note, err = (&session{options: &target}).services(ctx); err != nil {
 		return from, to, err
 	}
-	switch versions := slices.Compact([]string{from.user.Version, from.note.Version, to.user.Version, to.note.Version}); {
-	case to.user.Workspace != s.toID:
-		err = errOtherTarget
-	case from.note.HasWebhooks && !from.note.WebhooksDisabled && to.note.WebhooksDisabled:
-		err = errors.New("the workspace has webhooks, and the target sends none: delete them, or set " +
-			"note.webhooks.enabled (for a dedicated stack, in stacks.values of the operator's chart)")
-	case len(versions) > 1:
-		err = fmt.Errorf("the two stacks run different versions (%s): finish the upgrade first", command.Printable(strings.Join(versions, ", ")))
-	case from.user.IdentityProvider != "" && from.user.IdentityProvider != to.user.IdentityProvider:
-		err = fmt.Errorf("people sign in with %s, which the target does not have: set spec.signIn.oidc", command.Printable(from.user.IdentityProvider))
+	if to.user.Workspace != s.toID {
+		return from, to, errOtherTarget
 	}
-	return from, to, err
+	return from, to, checkTarget(from, to)
+}
+
+// checkTarget returns an error if something that works in one stack would not in the other.
+func checkTarget(from, to stack) error {
+	const where = " (for a dedicated stack, in stacks.values of the operator's chart)"
+	versions := slices.Compact([]string{from.user.Version, from.note.Version, to.user.Version, to.note.Version})
+	switch {
+	case from.note.HasWebhooks && !from.note.WebhooksDisabled && to.note.WebhooksDisabled:
+		return errors.New("the workspace has webhooks, and the target sends none: delete them, or set " +
+			"note.webhooks.enabled" + where)
+	case len(versions) > 1:
+		return fmt.Errorf("the two stacks run different versions (%s): finish the upgrade first",
+			command.Printable(strings.Join(versions, ", ")))
+	case from.user.SendsMail && !to.user.SendsMail:
+		return errors.New("the workspace sends e-mails, and the target has no mail server: set user.smtp" + where)
+	case from.user.SendsPush && !to.user.SendsPush:
+		return errors.New("the workspace sends push messages, and the target sends none: set " +
+			"user.webPush.enabled" + where)
+	case from.user.IdentityProvider != "" && from.user.IdentityProvider != to.user.IdentityProvider:
+		return fmt.Errorf("people sign in with %s, which the target does not have: set spec.signIn.oidc",
+			command.Printable(from.user.IdentityProvider))
+	}
+	return nil
 }
 
 // checkRoom writes and deletes a small file beside the archive. A folder must also have room.

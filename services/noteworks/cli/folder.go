@@ -46,7 +46,9 @@ func listArchives(ctx context.Context, s *session) error {
 		if err := checkListable(s.words[0], 0); err != nil {
 			return listing{}, err
 		}
-		return readFolder(ctx, folder)
+		found, err := readFolder(ctx, folder)
+		found.Installation = s.installation
+		return found, err
 	})
 }
 
@@ -110,7 +112,7 @@ func listFolders(ctx context.Context, s *session) error {
 }
 
 // prune deletes older archives beside the one at path, by the rules of package retention.
-func prune(ctx context.Context, path string, keep int) (listing, error) {
+func prune(ctx context.Context, path string, policy retention.Policy) (listing, error) {
 	folder, name, err := folderOf(ctx, path)
 	if err != nil {
 		return listing{}, err
@@ -125,7 +127,8 @@ func prune(ctx context.Context, path string, keep int) (listing, error) {
 	if newest < 0 || all[newest].Error != "" {
 		return listing{}, fmt.Errorf("%s cannot be read again, so no older archive is deleted", name)
 	}
-	hold, expired := retention.Plan(all, all[newest], keep)
+	installation := all[newest].Installation
+	hold, expired := retention.Plan(all, all[newest], policy)
 	for _, a := range hold {
 		if err := folder.WriteAll(ctx, a.Name+holdSuffix, []byte(a.HeldUntil.Format(time.RFC3339)), nil); err != nil {
 			return listing{}, fmt.Errorf("hold the older archive %s: %w", a.Name, err)
@@ -138,7 +141,7 @@ func prune(ctx context.Context, path string, keep int) (listing, error) {
 		}
 		all = slices.DeleteFunc(all, named(a.Name))
 	}
-	return listing{Archives: all, Held: hold, DeletedAt: found.DeletedAt}, nil
+	return listing{Archives: all, Held: hold, DeletedAt: found.DeletedAt, Installation: installation}, nil
 }
 
 func named(name string) func(retention.Archive) bool {

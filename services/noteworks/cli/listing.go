@@ -31,8 +31,20 @@ type listing struct {
 	Held []retention.Archive `json:"held,omitempty"`
 	// DeletedAt is when the workspace was last deleted on purpose.
 	DeletedAt time.Time `json:"deletedAt,omitzero"`
+	// Installation is the one that has listed the folder.
+	Installation string `json:"installation,omitempty"`
 	// Folders are those two levels below, which are the workspaces of an operator's store.
 	Folders []string `json:"folders,omitempty"`
+}
+
+// readFolderOf is readFolder for the folder of an archive.
+func readFolderOf(ctx context.Context, archive string) (listing, error) {
+	folder, _, err := folderOf(ctx, archive)
+	if err != nil {
+		return listing{}, err
+	}
+	defer func() { _ = folder.Close() }() // it was only read
+	return readFolder(ctx, folder)
 }
 
 // readFolder fails only if the folder cannot be listed. S3 also lists objects that it refuses to return, such as
@@ -86,6 +98,7 @@ func readArchive(ctx context.Context, folder *blob.Bucket, file *blob.ListObject
 	}
 	return retention.Archive{
 		Name: file.Key, Time: m.CreatedAt, DataID: m.Workspace.DataID, Notes: m.Counts["notes"], Bytes: file.Size,
+		Installation: m.Workspace.Installation,
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/testing/s3test"
+	"noteworks.dev/services/noteworks/retention"
 )
 
 // coldBucket returns the URL of a file in a bucket that lists these objects, and refuses to return them.
@@ -67,7 +68,7 @@ func TestFilesInColdStorageAreListedAndKeptAndStopNoBackup(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	found, err := prune(t.Context(), newest, 1)
+	found, err := prune(t.Context(), newest, retention.Policy{Keep: 1})
 
 	var got []string
 	for _, a := range found.Archives {

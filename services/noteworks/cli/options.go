@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"noteworks.dev/services/noteworks/command"
+	"noteworks.dev/services/noteworks/retention"
 )
 
 // options holds the flags and arguments of a command.
@@ -26,9 +27,12 @@ type options struct {
 	removeFactor bool
 
 	workspace           string
-	keep                int
 	ifNew, compare      bool
 	compareFor, waitFor time.Duration
+
+	installation string
+	policy       retention.Policy
+	store        string // the folder in which nightly archives may take half of the room
 
 	toServers, toTokenFiles []string
 	toID                    string

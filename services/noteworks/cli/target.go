@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,7 @@ const timeout = 15 * time.Second
 type target struct {
 	adminv1connect.EventServiceClient
 	people   adminv1connect.PersonServiceClient
+	backups  adminv1connect.BackupServiceClient
 	archives transfer.Client
 	url      string
 	token    string
@@ -66,6 +68,7 @@ func (s *session) find() ([]target, error) {
 		return nil, err
 	}
 	s.localURLs = access.Workspaces
+	s.installation = cmp.Or(s.installation, access.Installation)
 	for _, service := range slices.Sorted(maps.Keys(access.Services)) {
 		all = append(all, newTarget(access.Services[service], access.Token, s.data))
 	}
@@ -83,6 +86,7 @@ func newTarget(address, token, here string) target {
 	with := connect.WithInterceptors(introduce)
 	return target{
 		adminv1connect.NewEventServiceClient(client, address, with), adminv1connect.NewPersonServiceClient(client, address, with),
+		adminv1connect.NewBackupServiceClient(client, address, with),
 		transfer.NewClient(address, token), address, token, here,
 	}
 }

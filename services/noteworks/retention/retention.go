@@ -1,5 +1,6 @@
 // Package retention decides which archives a backup deletes. It never deletes the last good copy: it counts
-// only archives of the same data, and holds the one before a backup that has lost most of its notes.
+// only archives of the same data, installation and kind, and holds the one before a backup that has lost most of
+// its notes.
 //
 // Imports the standard library.
 package retention
@@ -26,6 +27,8 @@ type Archive struct {
 	DataID string    `json:"dataId,omitempty"`
 	Notes  int64     `json:"notes"`
 	Bytes  int64     `json:"bytes"`
+	// Installation wrote it. It is empty if the archive names none.
+	Installation string `json:"installation,omitempty"`
 	// HeldUntil is zero unless it has been held.
 	HeldUntil time.Time `json:"heldUntil,omitzero"`
 	// Error says why it cannot be restored. Such a file is neither counted nor deleted.
@@ -48,9 +51,10 @@ func SameData(archiveID, dataID string) bool {
 	return archiveID == dataID || archiveID == "" && strings.HasPrefix(dataID, LegacyPrefix)
 }
 
-var byTime = regexp.MustCompile(`(?:^|/)\d{8}T\d{6}Z\.zip(?:$|\?)`)
+var byTime = regexp.MustCompile(`(?:^|/)\d{8}T\d{6}Z(?:-` + Nightly + `)?\.zip(?:$|\?)`)
 
-// Applies reports whether an archive's name or URL ends with a time. Other archives are never deleted.
+// Applies reports whether an archive's name or URL ends with a time, or with a time and the purpose Nightly. Other
+// archives are never deleted.
 func Applies(name string) bool { return byTime.MatchString(name) }
 
 // NewestFirst compares archives by the time of their data. A name has the time of the request, which may have waited.
@@ -58,11 +62,26 @@ func NewestFirst(a, b Archive) int {
 	return cmp.Or(b.Time.Compare(a.Time), strings.Compare(b.Name, a.Name))
 }
 
+// Policy says which archives a backup counts, and how many of them it keeps.
+type Policy struct {
+	Keep int
+	// RecoveredFrom are the installations from whose archives the workspace was recovered.
+	RecoveredFrom []string
+	// Private means that no other installation can use the folder, whichever the archives name.
+	Private bool
+}
+
 // Plan returns the archives to hold, with their HeldUntil, and those to delete, now that newest is written.
 // all includes newest. Store the holds first.
-func Plan(all []Archive, newest Archive, keep int) (hold, expired []Archive) {
+func Plan(all []Archive, newest Archive, p Policy) (hold, expired []Archive) {
+	own := []string{"", newest.Installation}
+	if !Alternate(all, newest, newest.Installation) { // otherwise the original still runs, and this is a copy
+		own = append(own, p.RecoveredFrom...)
+	}
 	counted := slices.DeleteFunc(slices.Clone(all), func(a Archive) bool {
-		return a.Error != "" || !Applies(a.Name) || !SameData(a.DataID, newest.DataID)
+		isOwn := p.Private || slices.Contains(own, a.Installation)
+		isSameKind := Applies(a.Name) && HasPurpose(a.Name, Nightly) == HasPurpose(newest.Name, Nightly)
+		return a.Error != "" || !isOwn || !isSameKind || !SameData(a.DataID, newest.DataID)
 	})
 	slices.SortFunc(counted, NewestFirst)
 	for i := 1; i < len(counted); i++ {
@@ -71,7 +90,7 @@ func Plan(all []Archive, newest Archive, keep int) (hold, expired []Archive) {
 			a.HeldUntil = newest.Time.Add(Hold)
 			hold = append(hold, a)
 		}
-		if i >= keep && a.Name != newest.Name && !a.HeldUntil.After(newest.Time) {
+		if i >= p.Keep && a.Name != newest.Name && !a.HeldUntil.After(newest.Time) {
 			expired = append(expired, a)
 		}
 	}
@@ -80,4 +99,20 @@ func Plan(all []Archive, newest Archive, keep int) (hold, expired []Archive) {
 		return hold, nil
 	}
 	return hold, expired
+}
+
+// Alternate reports whether an installation has written an archive of the data of newest both before and after
+// another one, in the last 30 days before newest. Then two of them use the folder, and one is a copy. The
+// installation current counts as the last writer, unless it is empty.
+func Alternate(all []Archive, newest Archive, current string) bool {
+	writers := []string{current}
+	for _, a := range slices.SortedFunc(slices.Values(all), NewestFirst) {
+		if SameData(a.DataID, newest.DataID) && newest.Time.Sub(a.Time) < Hold {
+			writers = append(writers, a.Installation)
+		}
+	}
+	writers = slices.DeleteFunc(writers, func(id string) bool { return id == "" })
+	turns := slices.Compact(writers)
+	distinct := slices.Compact(slices.Sorted(slices.Values(turns)))
+	return len(distinct) < len(turns)
 }

@@ -1,6 +1,8 @@
 package retention
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -37,7 +39,7 @@ func TestWhatABackupWithKeep1DeletesAndHolds(t *testing.T) {
 		"unreadable":                        {unreadable, archive(2, "legacy-a", 1), 0, 0},
 		"a name of its own":                 {Archive{Name: "1-last.zip", DataID: "a"}, archive(2, "a", 1), 0, 0},
 	} {
-		hold, expired := Plan([]Archive{c.old, c.newest}, c.newest, 1)
+		hold, expired := Plan([]Archive{c.old, c.newest}, c.newest, Policy{Keep: 1})
 		if len(hold) != c.holds || len(expired) != c.deletes || c.holds > 0 && hold[0] != held {
 			t.Errorf("%s: holds %v, deletes %v", name, hold, expired)
 		}
@@ -49,8 +51,71 @@ func TestABackupSoonAfterARecoveryDeletesNothing(t *testing.T) {
 	newest := archive(3, "a", 10)
 	for ago, deletes := range map[time.Duration]int{time.Minute: 0, 2 * time.Hour: 1} {
 		recovered := Archive{Name: "1-after-recovery.zip", Time: newest.Time.Add(-ago)}
-		if _, expired := Plan([]Archive{archive(1, "a", 10), recovered, newest}, newest, 1); len(expired) != deletes {
+		_, expired := Plan([]Archive{archive(1, "a", 10), recovered, newest}, newest, Policy{Keep: 1})
+		if len(expired) != deletes {
 			t.Errorf("after %s, it deletes %v", ago, expired)
+		}
+	}
+}
+
+// folder takes a word for each day, the oldest first: its installation ("-" for none), and "*" if it is nightly.
+func folder(days string) (all []Archive) {
+	for i, word := range strings.Fields(days) {
+		a := archive(i+1, "a", 10)
+		a.Installation = strings.Trim(word, "-*")
+		if strings.HasSuffix(word, "*") {
+			a.Name = strings.Replace(a.Name, ".zip", "-nightly.zip", 1)
+		}
+		all = append(all, a)
+	}
+	return all
+}
+
+func TestABackupDeletesOnlyArchivesOfItsOwnKindAndInstallation(t *testing.T) {
+	t.Parallel()
+	recovered := Policy{RecoveredFrom: []string{"A"}}
+	for name, c := range map[string]struct {
+		days    string
+		policy  Policy
+		deleted []int
+	}{
+		"a nightly one beside others":            {"A - A* A*", Policy{}, []int{3}},
+		"another one beside nightly ones":        {"- A A* A", Policy{}, []int{2, 1}},
+		"a copy":                                 {"A A B B", Policy{}, []int{3}},
+		"a command that knows no installation":   {"A - -", Policy{}, []int{2}},
+		"recovered from a lost installation":     {"C A B B", recovered, []int{3, 2}},
+		"recovered from one that goes on":        {"A B A B", recovered, []int{2}},
+		"a folder that was copied with the data": {"A* B*", Policy{Private: true}, []int{1}},
+	} {
+		all := folder(c.days)
+		c.policy.Keep = 1
+		_, expired := Plan(all, all[len(all)-1], c.policy)
+		var deleted []int
+		for _, a := range expired {
+			deleted = append(deleted, a.Time.Day())
+		}
+		if !slices.Equal(deleted, c.deleted) {
+			t.Errorf("%s: deletes the days %v, want %v", name, deleted, c.deleted)
+		}
+	}
+}
+
+func TestArchivesAlternateIfAnInstallationReturnsWithinAMonth(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		days, current string
+		want          bool
+	}{
+		{"A A A", "A", false},
+		{"A - A", "B", false},
+		{"A B B", "C", false},
+		{"A B A", "C", true},
+		{"A A B", "A", true},
+		{"A B" + strings.Repeat(" A", 30), "A", false},
+	} {
+		all := folder(c.days)
+		if got := Alternate(all, all[len(all)-1], c.current); got != c.want {
+			t.Errorf("%s, seen by %s: %t", c.days, c.current, got)
 		}
 	}
 }

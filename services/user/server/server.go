@@ -167,6 +167,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	}
 	part := archive.Part{
 		DB: s.db, Workspaces: workspaces, State: state, PublicURL: cfg.PublicURL, LocalPort: cfg.LocalPort,
+		SendsMail: cfg.Mail.Host != "", SendsPush: devices.Enabled(),
 	}
 
 	api := rest.API{
@@ -203,6 +204,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
+	rpc.MountBackups(inner, workspaces)
 	transfer.Mount(inner, name, part, part.State, s.tel)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(),
 		httpserver.WithListener(cfg.Listeners[cfg.RPCAddr]), httpserver.WithLinger(cfg.ShutdownLinger),

@@ -22,7 +22,7 @@ func TestEveryOperationNeedsAScope(t *testing.T) {
 		"get /api/v1/me/factors": "-", "post /api/v1/me/factors": "-", "post /api/v1/me/factors/offer": "-", "post /api/v1/me/factors/{factorId}/remove": "-",
 		"post /api/v1/me/recovery-codes": "-", "put /api/v1/second-factor": "admin",
 		"get /api/v1/me/apps": "-", "post /api/v1/me/apps": "-", "post /api/v1/me/apps/request": "-", "put /api/v1/connected-apps": "admin",
-		"get /api/v1/admission": "admin", "put /api/v1/admission": "admin",
+		"get /api/v1/admission": "admin", "put /api/v1/admission": "admin", "get /api/v1/backup": "admin",
 		"post /api/v1/checks/sign-in": "admin", "post /api/v1/checks/mail": "admin",
 		"get /api/v1/join-links": "admin", "post /api/v1/join-links": "admin", "delete /api/v1/join-links/{invitationId}": "admin",
 		"get /api/v1/invitations": "admin", "post /api/v1/invitations": "admin", "delete /api/v1/invitations/{invitationId}": "admin",

@@ -10,8 +10,10 @@ import (
 func Moved() []pgcopy.Table {
 	return []pgcopy.Table{
 		pgcopy.Table{
-			Name: "workspaces", Columns: []string{"created_at", "own_admission", "scim_hash", "scim_since", "second_factor", "apps_forbidden"}, Order: "created_at",
-			WorkspaceColumn: "id",
+			Name: "workspaces", Columns: []string{
+				"created_at", "own_admission", "scim_hash", "scim_since", "second_factor", "apps_forbidden",
+				"backed_up_at", "backup_failure", "backup_expected_at",
+			}, Order: "created_at", WorkspaceColumn: "id",
 		}.Updating(),
 		pgcopy.Table{
 			Name: "people", Columns: []string{

@@ -78,6 +78,7 @@ type Part struct {
 	State      transfer.State
 	// PublicURL and LocalPort are the service's settings, which may be empty.
 	PublicURL, LocalPort string
+	SendsMail, SendsPush bool
 }
 
 // Describe implements transfer.Store.
@@ -87,6 +88,7 @@ func (a Part) Describe(ctx context.Context, slug, _ string) (d transfer.Descript
 		return d, err
 	}
 	d = transfer.Description{Workspace: string(w.ID), Title: w.Title, Data: w.Data}
+	d.SendsMail, d.SendsPush = a.SendsMail, a.SendsPush
 	if at := a.Workspaces.Methods.With(w.SignIn).Provider; at != nil {
 		d.IdentityProvider = at.Issuer
 	}

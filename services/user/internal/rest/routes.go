@@ -55,6 +55,7 @@ func anonymous(route string) bool {
 //	GET    /api/v1/sites                     DELETE /api/v1/sites/{name}
 //	GET    /api/v1/audit                     GET /api/v1/audit/download
 //	GET    /api/v1/archive                   POST /api/v1/checks/{sign-in,mail}
+//	GET    /api/v1/backup
 //
 // and the anonymous ones above.
 func (a *API) Handler() http.Handler {

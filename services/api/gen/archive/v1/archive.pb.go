@@ -108,7 +108,10 @@ type WorkspaceDescription struct {
 	// The number of webhooks, only from the note service. Not set by 0.7.0 and earlier releases.
 	Webhooks int32 `protobuf:"varint,13,opt,name=webhooks,proto3" json:"webhooks,omitempty"`
 	// Only from the user service. Not set by 0.7.0 and earlier releases.
-	Errands       []*Errand `protobuf:"bytes,14,rep,name=errands,proto3" json:"errands,omitempty"`
+	Errands []*Errand `protobuf:"bytes,14,rep,name=errands,proto3" json:"errands,omitempty"`
+	// Whether the service sends e-mails and push messages. Only from the user service.
+	SendsMail     bool `protobuf:"varint,15,opt,name=sends_mail,json=sendsMail,proto3" json:"sends_mail,omitempty"`
+	SendsPush     bool `protobuf:"varint,16,opt,name=sends_push,json=sendsPush,proto3" json:"sends_push,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -239,6 +242,20 @@ func (x *WorkspaceDescription) GetErrands() []*Errand {
 		return x.Errands
 	}
 	return nil
+}
+
+func (x *WorkspaceDescription) GetSendsMail() bool {
+	if x != nil {
+		return x.SendsMail
+	}
+	return false
+}
+
+func (x *WorkspaceDescription) GetSendsPush() bool {
+	if x != nil {
+		return x.SendsPush
+	}
+	return false
 }
 
 // Errand is a recent event of the user service that gives the note service a job, and that no archived row can
@@ -832,7 +849,7 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\"Q\n" +
 	"\x18DescribeWorkspaceRequest\x12\x12\n" +
 	"\x04slug\x18\x01 \x01(\tR\x04slug\x12!\n" +
-	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xf8\x03\n" +
+	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xb6\x04\n" +
 	"\x14WorkspaceDescription\x12\x18\n" +
 	"\aservice\x18\x01 \x01(\tR\aservice\x12\x18\n" +
 	"\aentries\x18\x02 \x03(\tR\aentries\x12!\n" +
@@ -849,7 +866,11 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x11webhooks_disabled\x18\v \x01(\bR\x10webhooksDisabled\x12*\n" +
 	"\x06access\x18\f \x01(\v2\x12.archive.v1.AccessR\x06access\x12\x1a\n" +
 	"\bwebhooks\x18\r \x01(\x05R\bwebhooks\x12,\n" +
-	"\aerrands\x18\x0e \x03(\v2\x12.archive.v1.ErrandR\aerrands\"K\n" +
+	"\aerrands\x18\x0e \x03(\v2\x12.archive.v1.ErrandR\aerrands\x12\x1d\n" +
+	"\n" +
+	"sends_mail\x18\x0f \x01(\bR\tsendsMail\x12\x1d\n" +
+	"\n" +
+	"sends_push\x18\x10 \x01(\bR\tsendsPush\"K\n" +
 	"\x06Errand\x12\x19\n" +
 	"\bevent_id\x18\x01 \x01(\tR\aeventId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +

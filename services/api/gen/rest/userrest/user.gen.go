@@ -465,6 +465,18 @@ type AuditEntryList struct {
 	NextCursor *string      `json:"nextCursor"`
 }
 
+// BackupStatus defines model for BackupStatus.
+type BackupStatus struct {
+	// BackedUpAt When the last backup was written, if any was.
+	BackedUpAt *time.Time `json:"backedUpAt,omitempty"`
+
+	// Failure Why the latest scheduled backup failed, if it did: no-room or failed.
+	Failure *string `json:"failure,omitempty"`
+
+	// Overdue There has been no backup for two days.
+	Overdue bool `json:"overdue"`
+}
+
 // Check defines model for Check.
 type Check struct {
 	Attempt *string `json:"attempt,omitempty"`
@@ -1507,6 +1519,9 @@ type ServerInterface interface {
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(c *gin.Context)
+	// GetBackupStatus When the workspace was last backed up (owner, administrator)
+	// (GET /api/v1/backup)
+	GetBackupStatus(c *gin.Context)
 	// CheckMail Send oneself a mail at once (owner, administrator)
 	// (POST /api/v1/checks/mail)
 	CheckMail(c *gin.Context)
@@ -2038,6 +2053,19 @@ func (siw *ServerInterfaceWrapper) SendPasswordReset(c *gin.Context) {
 	}
 
 	siw.Handler.SendPasswordReset(c)
+}
+
+// GetBackupStatus operation middleware
+func (siw *ServerInterfaceWrapper) GetBackupStatus(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.GetBackupStatus(c)
 }
 
 // CheckMail operation middleware
@@ -3283,6 +3311,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.POST(options.BaseURL+"/api/v1/checks/mail", wrapper.CheckMail)
 	router.GET(options.BaseURL+"/api/v1/audit", wrapper.ListAudit)
 	router.GET(options.BaseURL+"/api/v1/audit/download", wrapper.DownloadAudit)
+	router.GET(options.BaseURL+"/api/v1/backup", wrapper.GetBackupStatus)
 	router.GET(options.BaseURL+"/api/v1/archive", wrapper.DownloadArchive)
 }
 
@@ -3948,6 +3977,44 @@ type SendPasswordResetdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response SendPasswordResetdefaultApplicationProblemPlusJSONResponse) VisitSendPasswordResetResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetBackupStatusRequestObject struct {
+}
+
+type GetBackupStatusResponseObject interface {
+	VisitGetBackupStatusResponse(w http.ResponseWriter) error
+}
+
+type GetBackupStatus200JSONResponse BackupStatus
+
+func (response GetBackupStatus200JSONResponse) VisitGetBackupStatusResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetBackupStatusdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response GetBackupStatusdefaultApplicationProblemPlusJSONResponse) VisitGetBackupStatusResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
@@ -6226,6 +6293,9 @@ type StrictServerInterface interface {
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(ctx context.Context, request SendPasswordResetRequestObject) (SendPasswordResetResponseObject, error)
+	// GetBackupStatus When the workspace was last backed up (owner, administrator)
+	// (GET /api/v1/backup)
+	GetBackupStatus(ctx context.Context, request GetBackupStatusRequestObject) (GetBackupStatusResponseObject, error)
 	// CheckMail Send oneself a mail at once (owner, administrator)
 	// (POST /api/v1/checks/mail)
 	CheckMail(ctx context.Context, request CheckMailRequestObject) (CheckMailResponseObject, error)
@@ -6906,6 +6976,30 @@ func (sh *strictHandler) SendPasswordReset(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(SendPasswordResetResponseObject); ok {
 		if err := validResponse.VisitSendPasswordResetResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// GetBackupStatus operation middleware
+func (sh *strictHandler) GetBackupStatus(ctx *gin.Context) {
+	var request GetBackupStatusRequestObject
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.GetBackupStatus(ctx, request.(GetBackupStatusRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetBackupStatus")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(GetBackupStatusResponseObject); ok {
+		if err := validResponse.VisitGetBackupStatusResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
