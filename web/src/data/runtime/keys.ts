@@ -55,6 +55,7 @@ export const keys = {
   sites: ['sites'] as const,
   joinLinks: ['join-links'] as const,
   admission: ['admission'] as const,
+  backup: ['backup'] as const,
   scim: ['scim'] as const,
   sessions: ['sessions'] as const,
   factors: ['factors'] as const,

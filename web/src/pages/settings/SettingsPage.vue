@@ -10,6 +10,7 @@ import AdmissionSettings from './AdmissionSettings.vue'
 import AppearanceSettings from './AppearanceSettings.vue'
 import AppList from './AppList.vue'
 import AppRule from './AppRule.vue'
+import BackupSettings from './BackupSettings.vue'
 import ConnectionChecks from './ConnectionChecks.vue'
 import FactorRule from './FactorRule.vue'
 import NotificationSettings from './NotificationSettings.vue'
@@ -39,6 +40,7 @@ const parts = computed<Record<Section, Component[]>>(() => {
     'workspace/joining': [AdmissionSettings],
     'workspace/security': [...(passwordSignIn === false ? [] : [FactorRule]), ...(apiTokensForbidden ? [] : [AppRule])],
     'workspace/sites': [SiteList],
+    'workspace/backup': [BackupSettings],
     'workspace/connections': [ConnectionChecks],
     'workspace/provisioning': [ScimSettings],
   }

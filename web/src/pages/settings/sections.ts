@@ -4,7 +4,7 @@ import type { Capability } from '@/data/session/store'
 /** Each section has the path `/settings/<section>`. */
 export type Section =
   | `account/${'profile' | 'notifications' | 'security' | 'apps' | 'webhooks' | 'appearance'}`
-  | `workspace/${'joining' | 'security' | 'sites' | 'connections' | 'provisioning'}`
+  | `workspace/${'joining' | 'security' | 'sites' | 'backup' | 'connections' | 'provisioning'}`
 
 /** The sections that a person can use, in the order of the navigation. */
 export function sectionsFor(can: (what: Capability) => boolean, workspace: Partial<Workspace> = {}): Section[] {
@@ -19,6 +19,7 @@ export function sectionsFor(can: (what: Capability) => boolean, workspace: Parti
     'workspace/joining': manages,
     'workspace/security': manages,
     'workspace/sites': manages,
+    'workspace/backup': manages,
     'workspace/connections': manages && (workspace.identityProvider || workspace.sendsMail),
     'workspace/provisioning': can('provision'),
   }

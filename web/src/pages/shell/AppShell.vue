@@ -26,6 +26,7 @@ import RailDrawer from './RailDrawer.vue'
 import RailResizer from './RailResizer.vue'
 import SignOutDialog from './SignOutDialog.vue'
 
+const BackupBanner = defineAsyncComponent(() => import('../settings/BackupBanner.vue'))
 const OpenDoorBanner = defineAsyncComponent(() => import('../members/OpenDoorBanner.vue'))
 const SearchPalette = defineAsyncComponent(() => import('../search/SearchPalette.vue'))
 const SelfJoinBanner = defineAsyncComponent(() => import('../members/SelfJoinBanner.vue'))
@@ -88,6 +89,7 @@ function follow(event: MouseEvent) {
     </div>
     <!-- At the bottom, so that the text above does not move. -->
     <OpenDoorBanner v-if="session.can('manage-settings') && workspace.data.value?.signUp === 'open'" />
+    <BackupBanner v-if="session.can('download-archive')" />
     <SelfJoinBanner v-if="session.can('share')" />
     <NetworkBanner />
     <SearchPalette v-model:open="shell.palette" />

@@ -553,6 +553,21 @@ export type Admission = {
     publicUrl?: string;
 };
 
+export type BackupStatus = {
+    /**
+     * When the last backup was written, if any was.
+     */
+    backedUpAt?: string;
+    /**
+     * Why the latest scheduled backup failed, if it did: no-room or failed.
+     */
+    failure?: string;
+    /**
+     * There has been no backup for two days.
+     */
+    overdue: boolean;
+};
+
 export type JoinLinkDraft = {
     expiresInDays: number;
 };
@@ -3065,6 +3080,31 @@ export type DownloadAuditResponses = {
 };
 
 export type DownloadAuditResponse = DownloadAuditResponses[keyof DownloadAuditResponses];
+
+export type GetBackupStatusData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/backup';
+};
+
+export type GetBackupStatusErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type GetBackupStatusError = GetBackupStatusErrors[keyof GetBackupStatusErrors];
+
+export type GetBackupStatusResponses = {
+    /**
+     * What the backups have reported. Backups of whole databases report nothing.
+     */
+    200: BackupStatus;
+};
+
+export type GetBackupStatusResponse = GetBackupStatusResponses[keyof GetBackupStatusResponses];
 
 export type DownloadArchiveData = {
     body?: never;
