@@ -39,12 +39,19 @@ func TestAPublishedReleaseIsInstalled(t *testing.T) {
 	t.Run("by kubectl", func(t *testing.T) {
 		p := ownPlatform(t)
 		t.Cleanup(func() {
-			p.shell(t, p.root, "kubectl delete --ignore-not-found --filename dist/release/install.yaml")
+			p.shell(t, p.root, "cd dist/release; kubectl delete --ignore-not-found -f install.yaml -f prerequisites.yaml")
 		})
-		p.shell(t, p.root, `kubectl apply --server-side --filename dist/release/install.yaml
+		p.shell(t, p.root, `kubectl apply --server-side -f dist/release/prerequisites.yaml -f dist/release/install.yaml
 kubectl wait --for condition=Established crd/noteworkspaces.noteworks.dev
 kubectl apply --filename config/samples/shared.yaml
-kubectl wait nw/acme --for condition=Ready --timeout 5m`)
+kubectl wait nw/acme --for condition=Ready --timeout 5m
+data=$(kubectl get nw/acme --output jsonpath='{.status.dataID}')
+kubectl delete --cascade=foreground --filename dist/release/install.yaml
+kubectl get --namespace noteworks pvc/data-noteworks-postgres-0 pvc/noteworks-operator-backups
+kubectl apply --server-side --filename dist/release/install.yaml
+kubectl rollout status --namespace noteworks deployment --timeout 5m
+kubectl wait nw/acme --for condition=Ready --timeout 5m
+kubectl wait nw/acme --for jsonpath='{.status.dataID}'="$data"`)
 	})
 	t.Run("by make deploy", func(t *testing.T) {
 		p := ownPlatform(t)

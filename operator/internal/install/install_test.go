@@ -102,7 +102,14 @@ func TestHelmAndKustomizeInstallTheSame(t *testing.T) {
 	byHelm := installed(t, charts.Operator)
 	maps.Copy(byHelm, installed(t, charts.CRDs))
 	maps.DeleteFunc(byHelm, func(_ string, o *unstructured.Unstructured) bool { return o.GetAnnotations()["helm.sh/hook"] != "" })
-	byKustomize := documents(t, kustomized(t, apitest.Start(t), "default"))
+	w := apitest.Start(t)
+	byKustomize := documents(t, kustomized(t, w, "default"))
+	for name, o := range byKustomize {
+		if o.GetKind() == "Namespace" || o.GetKind() == "CustomResourceDefinition" {
+			t.Errorf("deleting config/default would delete %s, and so the data", name)
+		}
+	}
+	maps.Copy(byKustomize, documents(t, kustomized(t, w, "prerequisites")))
 	delete(byKustomize, "Namespace noteworks") // Helm has --create-namespace for this
 	if got, want := slices.Sorted(maps.Keys(byKustomize)), slices.Sorted(maps.Keys(byHelm)); !slices.Equal(got, want) {
 		t.Fatalf("by kustomize %q\nby Helm      %q", got, want)
@@ -119,8 +126,12 @@ func TestHelmAndKustomizeInstallTheSame(t *testing.T) {
 func TestTheOperatorMayDoWhatItHasToAndNoMore(t *testing.T) {
 	t.Parallel()
 	w := apitest.Start(t)
-	if out, err := w.Kubectl(t, "apply", "--server-side", "--force-conflicts", "--validate=strict", "-k", filepath.Join(config, "default")); err != nil {
-		t.Fatalf("%v: %s", err, out)
+	for _, folder := range []string{"prerequisites", "default"} {
+		folder = filepath.Join(config, folder)
+		out, err := w.Kubectl(t, "apply", "--server-side", "--force-conflicts", "--validate=strict", "-k", folder)
+		if err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
 	}
 	const own, team, everywhere = "noteworks", "team", ""
 	for _, c := range []struct {
