@@ -111,8 +111,9 @@ defaults:
   # it begins open.
   signUp: ""
   backup:
-    # For those without spec.backup, in UTC, such as "0 3 * * *". Default: no backups.
-    schedule: ""
+    # For those without spec.backup: nightly, a schedule in UTC such as "0 3 * * *", or "" for no backups.
+    # nightly needs backup storage, keeps three archives, and leaves half of a volume's room.
+    schedule: nightly
 
 # Backups of workspaces (docs/operate/backup.md).
 backup:

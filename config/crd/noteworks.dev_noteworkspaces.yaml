@@ -92,7 +92,8 @@ spec:
                 - Forbidden
                 type: string
               backup:
-                description: 'Backups on a schedule. Default: none.'
+                description: 'Backups on a schedule. Default: the operator''s, which
+                  is nightly.'
                 properties:
                   bucket:
                     description: 'Your bucket. Default: where the platform keeps backups.'
@@ -125,9 +126,9 @@ spec:
                     type: integer
                   schedule:
                     description: 'In UTC, as in a crontab: "0 3 * * *", or @daily.
-                      The first one starts at once.'
+                      The first one starts at once. Empty: no backups.'
                     maxLength: 100
-                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$
+                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$
                     type: string
                 required:
                 - schedule
@@ -672,6 +673,9 @@ spec:
                   error:
                     description: Why the storage could not be listed.
                     type: string
+                  installation:
+                    description: The id of this installation.
+                    type: string
                   items:
                     description: The newest first.
                     items:
@@ -693,6 +697,10 @@ spec:
                           description: It stays at least until then, because the next
                             archive had under half of its notes.
                           format: date-time
+                          type: string
+                        installation:
+                          description: The id of the installation that wrote it, if
+                            it names one.
                           type: string
                         name:
                           description: Its name, for spec.recover.archive.
@@ -870,6 +878,12 @@ spec:
               ownerSecret:
                 description: The Secret with the owner's first password.
                 type: string
+              recoveredFrom:
+                description: The installations from whose archives it was recovered.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
               rehearsal:
                 description: 'The installation is a rehearsal: it writes no backups,
                   and sends no mail, push messages or webhooks.'
@@ -1030,7 +1044,8 @@ spec:
                 - Forbidden
                 type: string
               backup:
-                description: 'Backups on a schedule. Default: none.'
+                description: 'Backups on a schedule. Default: the operator''s, which
+                  is nightly.'
                 properties:
                   bucket:
                     description: 'Your bucket. Default: where the platform keeps backups.'
@@ -1063,9 +1078,9 @@ spec:
                     type: integer
                   schedule:
                     description: 'In UTC, as in a crontab: "0 3 * * *", or @daily.
-                      The first one starts at once.'
+                      The first one starts at once. Empty: no backups.'
                     maxLength: 100
-                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$
+                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$
                     type: string
                 required:
                 - schedule
@@ -1610,6 +1625,9 @@ spec:
                   error:
                     description: Why the storage could not be listed.
                     type: string
+                  installation:
+                    description: The id of this installation.
+                    type: string
                   items:
                     description: The newest first.
                     items:
@@ -1631,6 +1649,10 @@ spec:
                           description: It stays at least until then, because the next
                             archive had under half of its notes.
                           format: date-time
+                          type: string
+                        installation:
+                          description: The id of the installation that wrote it, if
+                            it names one.
                           type: string
                         name:
                           description: Its name, for spec.recover.archive.
@@ -1808,6 +1830,12 @@ spec:
               ownerSecret:
                 description: The Secret with the owner's first password.
                 type: string
+              recoveredFrom:
+                description: The installations from whose archives it was recovered.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
               rehearsal:
                 description: 'The installation is a rehearsal: it writes no backups,
                   and sends no mail, push messages or webhooks.'

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator-backup
   namespace: noteworks
 spec:
@@ -21,8 +21,8 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: noteworks-operator
         app.kubernetes.io/part-of: noteworks
-        app.kubernetes.io/version: 0.8.0
-        helm.sh/chart: noteworks-operator-0.8.0
+        app.kubernetes.io/version: 0.9.0
+        helm.sh/chart: noteworks-operator-0.9.0
     spec:
       activeDeadlineSeconds: 86400
       backoffLimit: 2
@@ -36,7 +36,7 @@ spec:
         spec:
           automountServiceAccountToken: false
           containers:
-          - image: noteworks/operator:0.8.0
+          - image: noteworks/operator:0.9.0
             imagePullPolicy: IfNotPresent
             name: backup
             resources:
@@ -88,7 +88,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator-backup
   namespace: noteworks
 spec:
@@ -137,7 +137,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator
   namespace: noteworks
 spec:
@@ -183,6 +183,8 @@ spec:
           value: noteworks-operator-backup
         - name: BASE_DOMAIN
           value: localhost
+        - name: DEFAULT_BACKUP_SCHEDULE
+          value: nightly
         - name: GOMEMLIMIT
           value: "241591910"
         - name: IMAGE_PULL_POLICY
@@ -227,7 +229,7 @@ spec:
           value: 1m
         - name: WORKERS
           value: "8"
-        image: noteworks/operator:0.8.0
+        image: noteworks/operator:0.9.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 6
@@ -318,7 +320,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator
   namespace: noteworks
 spec:
@@ -384,7 +386,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator
   namespace: noteworks
 spec:
@@ -404,6 +406,6 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.8.0
+    app.kubernetes.io/version: 0.9.0
   name: noteworks-operator
   namespace: noteworks

@@ -69,7 +69,7 @@ type Config struct {
 
 	// For workspaces whose objects say nothing.
 	DefaultSignUp   string `env:"DEFAULT_SIGN_UP" should:"Open, Invite or Closed"`
-	DefaultSchedule string `env:"DEFAULT_BACKUP_SCHEDULE" should:"a schedule as in a crontab, such as 0 3 * * *"`
+	DefaultSchedule string `env:"DEFAULT_BACKUP_SCHEDULE" envDefault:"nightly" should:"nightly, none, or a crontab's schedule"`
 
 	UsageInterval   time.Duration `env:"USAGE_INTERVAL" envDefault:"1m" should:"a duration of at least 1s, such as 1m"`
 	Resync          time.Duration `env:"RESYNC" envDefault:"10h" should:"a duration of at least 1m, such as 10h"`
@@ -81,6 +81,17 @@ type Config struct {
 	LogLevel       slog.Level `env:"LOG_LEVEL" envDefault:"INFO" should:"DEBUG, INFO, WARN or ERROR"`
 
 	Tracing Tracing
+}
+
+// noSchedule is the DefaultSchedule for no backups. An empty variable would count as unset.
+const noSchedule = "none"
+
+// defaultSchedule returns "" for no backups. Nightly ones need a store.
+func (c *Config) defaultSchedule() string {
+	if c.DefaultSchedule == noSchedule || c.DefaultSchedule == backup.Nightly && c.BackupStore == "" {
+		return ""
+	}
+	return c.DefaultSchedule
 }
 
 // ParentRefs are the Gateways of routes, written as JSON.
@@ -154,7 +165,8 @@ func (c *Config) validate() []error {
 	check(c.BackupStore == "" || strings.HasPrefix(c.BackupStore, "s3://") || strings.HasPrefix(c.BackupStore, "file:///"), "BACKUP_STORE")
 	check(slices.Contains([]string{"", "Open", "Invite", "Closed"}, c.DefaultSignUp), "DEFAULT_SIGN_UP")
 	_, notASchedule := backup.ParseSchedule(c.DefaultSchedule)
-	check(c.DefaultSchedule == "" || notASchedule == nil, "DEFAULT_BACKUP_SCHEDULE")
+	isWord := c.DefaultSchedule == backup.Nightly || c.DefaultSchedule == noSchedule
+	check(isWord || notASchedule == nil, "DEFAULT_BACKUP_SCHEDULE")
 	check(c.BackupAtOnce >= 1, "BACKUP_AT_ONCE")
 	check(c.UsageInterval >= time.Second, "USAGE_INTERVAL")
 	check(c.Resync >= time.Minute, "RESYNC")

@@ -217,7 +217,7 @@ func (c *Config) controller() controller.Config {
 		BackupStore:       c.BackupStore,
 		Rehearsal:         c.Rehearsal,
 		DefaultSignUp:     v1alpha1.SignUp(c.DefaultSignUp),
-		DefaultSchedule:   c.DefaultSchedule,
+		DefaultSchedule:   c.defaultSchedule(),
 		BaseDomain:        c.BaseDomain,
 		Scheme:            c.PublicScheme,
 		Port:              c.PublicPort,

@@ -104,7 +104,8 @@ spec:
                 - Forbidden
                 type: string
               backup:
-                description: 'Backups on a schedule. Default: none.'
+                description: 'Backups on a schedule. Default: the operator''s, which
+                  is nightly.'
                 properties:
                   bucket:
                     description: 'Your bucket. Default: where the platform keeps backups.'
@@ -137,9 +138,9 @@ spec:
                     type: integer
                   schedule:
                     description: 'In UTC, as in a crontab: "0 3 * * *", or @daily.
-                      The first one starts at once.'
+                      The first one starts at once. Empty: no backups.'
                     maxLength: 100
-                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$
+                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$
                     type: string
                 required:
                 - schedule
@@ -684,6 +685,9 @@ spec:
                   error:
                     description: Why the storage could not be listed.
                     type: string
+                  installation:
+                    description: The id of this installation.
+                    type: string
                   items:
                     description: The newest first.
                     items:
@@ -705,6 +709,10 @@ spec:
                           description: It stays at least until then, because the next
                             archive had under half of its notes.
                           format: date-time
+                          type: string
+                        installation:
+                          description: The id of the installation that wrote it, if
+                            it names one.
                           type: string
                         name:
                           description: Its name, for spec.recover.archive.
@@ -882,6 +890,12 @@ spec:
               ownerSecret:
                 description: The Secret with the owner's first password.
                 type: string
+              recoveredFrom:
+                description: The installations from whose archives it was recovered.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
               rehearsal:
                 description: 'The installation is a rehearsal: it writes no backups,
                   and sends no mail, push messages or webhooks.'
@@ -1042,7 +1056,8 @@ spec:
                 - Forbidden
                 type: string
               backup:
-                description: 'Backups on a schedule. Default: none.'
+                description: 'Backups on a schedule. Default: the operator''s, which
+                  is nightly.'
                 properties:
                   bucket:
                     description: 'Your bucket. Default: where the platform keeps backups.'
@@ -1075,9 +1090,9 @@ spec:
                     type: integer
                   schedule:
                     description: 'In UTC, as in a crontab: "0 3 * * *", or @daily.
-                      The first one starts at once.'
+                      The first one starts at once. Empty: no backups.'
                     maxLength: 100
-                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$
+                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$
                     type: string
                 required:
                 - schedule
@@ -1622,6 +1637,9 @@ spec:
                   error:
                     description: Why the storage could not be listed.
                     type: string
+                  installation:
+                    description: The id of this installation.
+                    type: string
                   items:
                     description: The newest first.
                     items:
@@ -1643,6 +1661,10 @@ spec:
                           description: It stays at least until then, because the next
                             archive had under half of its notes.
                           format: date-time
+                          type: string
+                        installation:
+                          description: The id of the installation that wrote it, if
+                            it names one.
                           type: string
                         name:
                           description: Its name, for spec.recover.archive.
@@ -1820,6 +1842,12 @@ spec:
               ownerSecret:
                 description: The Secret with the owner's first password.
                 type: string
+              recoveredFrom:
+                description: The installations from whose archives it was recovered.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
               rehearsal:
                 description: 'The installation is a rehearsal: it writes no backups,
                   and sends no mail, push messages or webhooks.'

@@ -42,7 +42,7 @@ BACKUP_TEMPLATE: {{ include "operator.backupTemplate" . }}
 BACKUP_STORE: {{ ternary "file:///backups" .Values.backup.bucket.url (or .Values.backup.volume.size .Values.backup.volume.existingClaim | empty | not) | quote }}
 BACKUP_AT_ONCE: {{ .Values.backup.atOnce }}
 DEFAULT_SIGN_UP: {{ (.Values.defaults).signUp | default "" | quote }}
-DEFAULT_BACKUP_SCHEDULE: {{ ((.Values.defaults).backup).schedule | default "" | quote }}
+DEFAULT_BACKUP_SCHEDULE: {{ include "operator.defaultSchedule" . | default "none" | quote }}
 USAGE_INTERVAL: {{ .Values.usageInterval }}
 RESYNC: {{ .Values.resync }}
 WORKERS: {{ .Values.workers }}
@@ -51,6 +51,11 @@ LEADER_ELECTION: "true"
 {{- if $tracing.enabled }}
 OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{- end }}
+{{- end -}}
+
+{{/* Only an explicit empty schedule switches the backups off. */}}
+{{- define "operator.defaultSchedule" -}}
+{{- dig "backup" "schedule" "nightly" (.Values.defaults | default dict) -}}
 {{- end -}}
 
 {{/* The name of the CronJob, which may have 52 characters. */}}

@@ -114,7 +114,7 @@ type NoteWorkspaceSpec struct {
 	// +optional
 	Retention Retention `json:"retention,omitzero"`
 
-	// Backups on a schedule. Default: none.
+	// Backups on a schedule. Default: the operator's, which is nightly.
 	// +optional
 	Backup *Backup `json:"backup,omitempty"`
 

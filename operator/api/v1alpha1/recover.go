@@ -38,6 +38,9 @@ type Archives struct {
 	// Why the storage could not be listed.
 	// +optional
 	Error string `json:"error,omitempty"`
+	// The id of this installation.
+	// +optional
+	Installation string `json:"installation,omitempty"`
 	// Names the operator's last listing.
 	// +optional
 	Listing string `json:"listing,omitempty"`
@@ -52,6 +55,9 @@ type Archive struct {
 	// The identity of its data. Archives of releases before 0.5.0 have none.
 	// +optional
 	DataID string `json:"dataID,omitempty"`
+	// The id of the installation that wrote it, if it names one.
+	// +optional
+	Installation string `json:"installation,omitempty"`
 	// Number of notes in it, trash included.
 	Notes int64 `json:"notes"`
 	// Its size.

@@ -27,6 +27,10 @@ type NoteWorkspaceStatus struct {
 	// The identity of its data. It stays the same in a move.
 	// +optional
 	DataID string `json:"dataID,omitempty"`
+	// The installations from whose archives it was recovered.
+	// +optional
+	// +listType=set
+	RecoveredFrom []string `json:"recoveredFrom,omitempty"`
 	// The e-mail address of the present owner.
 	// +optional
 	OwnerEmail string `json:"ownerEmail,omitempty"`

@@ -474,6 +474,11 @@ func (in *NoteWorkspaceStatus) DeepCopyInto(out *NoteWorkspaceStatus) {
 		*out = new(Move)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.RecoveredFrom != nil {
+		in, out := &in.RecoveredFrom, &out.RecoveredFrom
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Usage != nil {
 		in, out := &in.Usage, &out.Usage
 		*out = new(Usage)

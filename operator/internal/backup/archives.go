@@ -62,11 +62,14 @@ func digest(parts ...any) string {
 }
 
 func archivesIn(ws *v1alpha1.NoteWorkspace, result transfer.Result) *v1alpha1.Archives {
-	list := &v1alpha1.Archives{Omitted: result.Omitted, DeletedAt: optional(result.DeletedAt)}
+	list := &v1alpha1.Archives{
+		Omitted: result.Omitted, DeletedAt: optional(result.DeletedAt), Installation: result.Installation,
+	}
 	for _, a := range result.Archives {
 		list.Items = append(list.Items, v1alpha1.Archive{
 			Name: ws.Name + "/" + a.Name, Time: metav1.NewTime(a.Time).Rfc3339Copy(), DataID: a.DataID,
 			Notes: a.Notes, Bytes: a.Bytes, HeldUntil: optional(a.HeldUntil), Error: a.Error,
+			Installation: a.Installation,
 		})
 	}
 	return list

@@ -131,7 +131,7 @@ func (r *Reconciler) run(
 		return transfer.State{Blocked: true, Message: "the workspace is not registered: see its status"}, nil
 	}
 	if !transfer.IsArchiveName(ws, status.Archive) { // users can write the annotation that it comes from
-		if status.Archive, err = r.freeName(ctx, ws); err != nil {
+		if status.Archive, err = r.freeName(ctx, ws, isNightly(b)); err != nil {
 			return transfer.State{}, err
 		}
 		if err := r.remember(ctx, b, *status); err != nil {
@@ -139,7 +139,7 @@ func (r *Reconciler) run(
 		}
 	}
 	task := r.Sites.In(ws, ws.RunsIn()).Task(transfer.Backup, string(b.UID), status.Archive)
-	task.Keep, task.DataID = ws.Spec.Backup.KeepOrDefault(), ws.Status.DataID
+	task.Keep, task.DataID, task.RecoveredFrom = keepOf(ws, b), ws.Status.DataID, ws.Status.RecoveredFrom
 	recovered := condition.Of(ws, v1alpha1.ConditionRecovered)
 	isRecovering := ws.Spec.Recover != nil && !condition.Settled(ws, v1alpha1.ConditionRecovered) &&
 		recovered.Reason != condition.ReasonRecoveryFailed
@@ -165,7 +165,7 @@ func failed(message string) transfer.State {
 }
 
 // freeName returns a name for now, or for the next second that no other backup has.
-func (r *Reconciler) freeName(ctx context.Context, ws *v1alpha1.NoteWorkspace) (string, error) {
+func (r *Reconciler) freeName(ctx context.Context, ws *v1alpha1.NoteWorkspace, nightly bool) (string, error) {
 	others, err := backupsOf(ctx, r.Client, ws)
 	if err != nil {
 		return "", err
@@ -175,11 +175,15 @@ func (r *Reconciler) freeName(ctx context.Context, ws *v1alpha1.NoteWorkspace) (
 		status, _ := recall(b)
 		taken[status.Archive] = true
 	}
+	name := transfer.ArchiveName
+	if nightly {
+		name = transfer.NightlyArchiveName
+	}
 	at := r.Now()
-	for taken[transfer.ArchiveName(ws, at)] {
+	for taken[name(ws, at)] {
 		at = at.Add(time.Second)
 	}
-	return transfer.ArchiveName(ws, at), nil
+	return name(ws, at), nil
 }
 
 // reportArchives puts what a backup has found in the storage into its workspace's status and events.

@@ -24,6 +24,7 @@ import (
 
 const (
 	// labelScheduled marks the NoteWorkspaceBackups that the operator created. Their names end with timeInName.
+	// Its value is Nightly or "true".
 	labelScheduled = "noteworks.dev/scheduled"
 	timeInName     = "20060102-1504"
 	// overdueAfter is how long after its time a backup that is not complete counts as missing.
@@ -36,14 +37,15 @@ const (
 type Schedule struct {
 	Client    client.Client
 	Workspace *v1alpha1.NoteWorkspace
-	Now       time.Time
+	Setting
+	Now time.Time
 	// ScheduledAt is when the schedule last began a backup; zero if that is not recorded.
 	ScheduledAt time.Time
 	// Paused means that no backup may begin.
 	Paused bool
 }
 
-// Result is for the workspace's status. BackedUp is zero without spec.backup.
+// Result is for the workspace's status. BackedUp is zero without a schedule.
 type Result struct {
 	BackedUp metav1.Condition
 	Last     v1alpha1.LastBackup
@@ -56,15 +58,19 @@ func (s Schedule) Run(ctx context.Context) (r Result, err error) {
 		return r, err
 	}
 	r.Last = s.last(all)
-	if err := s.prune(ctx, all); err != nil || s.Workspace.Spec.Backup == nil {
+	if err := s.prune(ctx, all); err != nil || s.Cron == "" {
 		return r, err
 	}
-	times, invalid := ParseSchedule(s.Workspace.Spec.Backup.Schedule)
+	times, invalid := ParseSchedule(s.Cron)
 	if invalid == nil && times.Next(s.Now).IsZero() {
 		invalid = errors.New("this day never comes")
 	}
 	if invalid != nil {
 		r.BackedUp = condition.False(condition.ReasonInvalidSchedule, fmt.Sprintf("spec.backup.schedule: %v", invalid))
+		return r, nil
+	}
+	if waiting := s.awaitFirstNight(times); r.Last.ScheduledAt == nil && waiting.Status != "" {
+		r.BackedUp = waiting
 		return r, nil
 	}
 	var newest *v1alpha1.NoteWorkspaceBackup
@@ -152,6 +158,9 @@ func (s Schedule) create(ctx context.Context) (*v1alpha1.NoteWorkspaceBackup, er
 		},
 		Spec: v1alpha1.NoteWorkspaceBackupSpec{Workspace: s.Workspace.Name},
 	}
+	if s.Nightly {
+		b.Labels[labelScheduled] = Nightly
+	}
 	err := s.Client.Create(report.Changing(ctx), b)
 	if apierrors.IsAlreadyExists(err) {
 		err = s.Client.Get(ctx, client.ObjectKeyFromObject(b), b)
@@ -162,13 +171,13 @@ func (s Schedule) create(ctx context.Context) (*v1alpha1.NoteWorkspaceBackup, er
 // prune deletes the objects beyond keep, and scheduled ones that failed before another. It touches no archive.
 // An object whose name somebody has chosen stays: it may be in Git, and the next sync would run it again.
 func (s Schedule) prune(ctx context.Context, all []*v1alpha1.NoteWorkspaceBackup) error {
-	complete := int32(0)
+	complete := map[bool]int32{} // nightly backups are counted apart
 	for i, b := range all {
 		if b.Complete() {
-			complete++
+			complete[isNightly(b)]++
 		}
 		isOurs := isScheduled(b) || b.GenerateName != ""
-		old := isOurs && b.Complete() && complete > s.Workspace.Spec.Backup.KeepOrDefault()
+		old := isOurs && b.Complete() && complete[isNightly(b)] > keepOf(s.Workspace, b)
 		if !old && (i == 0 || !b.Failed() || !isScheduled(b)) {
 			continue
 		}

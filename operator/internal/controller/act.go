@@ -223,16 +223,18 @@ func (r *Reconciler) listArchives(ctx context.Context, o *observation, state pla
 }
 
 func (r *Reconciler) scheduleBackups(ctx context.Context, o *observation, allowed bool, done *outcome) error {
+	setting := backup.SettingOf(o.Workspace, r.Config.DefaultSchedule)
 	if !r.Config.Backups {
 		done.backedUp = metav1.Condition{}
-		if o.Workspace.Spec.Backup != nil {
+		if setting.Cron != "" {
 			done.backedUp = condition.False(condition.ReasonBackupBlocked, "the cluster has no NoteWorkspaceBackup: "+
 				"install the chart noteworks-crds of this version, and restart the operator")
 		}
 		return nil
 	}
 	result, err := backup.Schedule{
-		Client: r.Client, Workspace: o.Workspace, Now: r.Now(), ScheduledAt: o.Record.ScheduledAt, Paused: !allowed,
+		Client: r.Client, Workspace: o.Workspace, Setting: setting,
+		Now: r.Now(), ScheduledAt: o.Record.ScheduledAt, Paused: !allowed,
 	}.Run(ctx)
 	if at := result.Last.ScheduledAt; at != nil {
 		o.Record.ScheduleBackup(at.UTC())

@@ -85,6 +85,53 @@ func TestAWorkspaceIsBackedUpAtOnceAndThenOnSchedule(t *testing.T) {
 	}
 }
 
+func TestANewWorkspaceIsBackedUpWithoutASchedule(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	w.reconciler.Config.DefaultSchedule = backup.Nightly
+	off := w.apply("off", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Backup = &v1alpha1.Backup{} })
+	ws := w.apply("acme")
+	w.transfers.set(complete())
+	for day := range 5 {
+		w.ahead.Store(int64(time.Duration(day) * 24 * time.Hour))
+		w.reconcile(off)
+		w.reconcile(ws)
+		w.backUp(ws)
+		w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, condition.ReasonBackedUp)
+	}
+	if task := w.transfers.asked(); task.Keep != 3 || !strings.HasSuffix(task.Archive, "Z-nightly.zip") {
+		t.Errorf("the task was %+v", task)
+	}
+	all := w.backups()
+	if len(all) != 3 || w.get(off).Status.Backup != nil {
+		t.Errorf("%d backups are left, and an empty schedule has %+v", len(all), w.get(off).Status.Backup)
+	}
+}
+
+func TestAnExistingWorkspaceGetsItsFirstNightlyBackupAtItsTime(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	ws := w.apply("acme")
+	w.reconcile(ws)
+	w.reconciler.Config.DefaultSchedule = backup.Nightly
+	times, err := backup.ParseSchedule(backup.SettingOf(ws, backup.Nightly).Cron)
+	w.must(err)
+	night := times.Next(time.Now().UTC().Add(24 * time.Hour))
+	for _, early := range []time.Duration{12 * time.Hour, time.Hour} {
+		w.ahead.Store(int64(time.Until(night) - early))
+		w.reconcile(ws)
+		c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionUnknown, condition.ReasonBackupRunning)
+		if len(w.backups()) > 0 || !strings.Contains(c.Message, night.Format(time.RFC3339)) {
+			t.Fatalf("%s before its time, it has %d backups: %s", early, len(w.backups()), c.Message)
+		}
+	}
+	w.ahead.Store(int64(time.Until(night) + 9*time.Hour)) // the cluster was off at night
+	w.reconcile(ws)
+	if n := len(w.backups()); n != 1 {
+		t.Errorf("after its time, it has %d backups", n)
+	}
+}
+
 func TestAFailedBackupIsReportedAndRepeated(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, route.None)

@@ -174,7 +174,7 @@ func (s *storage) backUp(t transfer.Task, result *transfer.Result) (failure stri
 	}
 	s.archives = slices.Insert(s.archives, 0, a)
 	if t.Keep > 0 {
-		hold, expired := retention.Plan(s.list(), a, int(t.Keep))
+		hold, expired := retention.Plan(s.list(), a, retention.Policy{Keep: int(t.Keep)})
 		for _, held := range hold {
 			s.archives[s.index(held.Name)] = held
 		}

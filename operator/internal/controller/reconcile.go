@@ -74,6 +74,7 @@ type Config struct {
 	// BackupStore is the URL of the platform's place for archives, or empty.
 	BackupStore string
 	// DefaultSignUp and DefaultSchedule are for objects that say nothing about who can join, or about backups.
+	// The schedule may be backup.Nightly.
 	DefaultSignUp   v1alpha1.SignUp
 	DefaultSchedule string
 	// UsageInterval is the time between two reconciles of a workspace without changes.
@@ -133,13 +134,6 @@ func (r *Reconciler) storage() backup.Storage {
 	}
 }
 
-// applyDefaults changes only the copy in memory.
-func (c *Config) applyDefaults(spec *v1alpha1.NoteWorkspaceSpec) {
-	if spec.Backup == nil && c.DefaultSchedule != "" {
-		spec.Backup = &v1alpha1.Backup{Schedule: c.DefaultSchedule}
-	}
-}
-
 // url is below the platform's domain, because spec.host may have no DNS record yet.
 func (c *Config) url(ws *v1alpha1.NoteWorkspace) string {
 	host := ws.SlugOrName() + "." + c.BaseDomain
@@ -181,7 +175,6 @@ func vanished(err error) error {
 
 // reconcileWorkspace returns the time until the next reconcile.
 func (r *Reconciler) reconcileWorkspace(ctx context.Context, ws *v1alpha1.NoteWorkspace) (_ time.Duration, err error) {
-	r.Config.applyDefaults(&ws.Spec)
 	defer r.lock(ws)()
 	o := r.begin(ws)
 	ctx = o.report.Into(ctx)

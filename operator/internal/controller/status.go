@@ -28,11 +28,12 @@ import (
 // URL of its last registration, because the one that its spec asks for can belong to another.
 func (r *Reconciler) describe(ctx context.Context, o *observation, done *outcome) (err error) {
 	status := &done.status
-	status.BackupSchedule = cmp.Or(o.Workspace.Spec.Backup, &v1alpha1.Backup{}).Schedule
+	status.BackupSchedule = backup.SettingOf(o.Workspace, r.Config.DefaultSchedule).Cron
 	status.BackupsInCluster = strings.HasPrefix(r.Config.BackupStore, "file:") &&
 		o.Workspace.Spec.Backup.BucketOrNil() == nil
 	if o.Reached {
 		status.WorkspaceID, status.DataID = o.Record.WorkspaceID, o.Record.DataID
+		status.RecoveredFrom = o.Record.RecoveredFrom
 	}
 	status.StackVersion = cmp.Or(o.applied.Version, status.StackVersion)
 	if !o.Record.IsDedicated() {

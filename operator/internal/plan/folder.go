@@ -47,6 +47,8 @@ func FolderOf(list *v1alpha1.Archives, dataID string) Folder {
 		case dataID != "" && !retention.SameData(a.DataID, dataID):
 		case retention.HasPurpose(a.Name, retention.BeforeRecovery):
 			return Folder{Unknown, nil, "its newest archive " + a.Name + " has notes that somebody chose to replace"}
+		case alternate(list, a):
+			return Folder{Unknown, nil, "two installations write its archives in turn, so the newest may be a copy's"}
 		default:
 			return Folder{Recoverable, &a, fmt.Sprintf("the newest archive is %s, with %d notes", a.Name, a.Notes)}
 		}
@@ -58,6 +60,17 @@ func FolderOf(list *v1alpha1.Archives, dataID string) Folder {
 		return Folder{Nothing, nil, "there are only archives of other data"}
 	}
 	return Folder{Nothing, nil, "there is no archive"}
+}
+
+func alternate(list *v1alpha1.Archives, newest v1alpha1.Archive) bool {
+	convert := func(a v1alpha1.Archive) retention.Archive {
+		return retention.Archive{Name: a.Name, Time: a.Time.Time, DataID: a.DataID, Installation: a.Installation}
+	}
+	all := make([]retention.Archive, len(list.Items))
+	for i, a := range list.Items {
+		all[i] = convert(a)
+	}
+	return retention.Alternate(all, convert(newest), list.Installation)
 }
 
 // IgnoreEarlierArchives is the annotation of a NoteWorkspace by which a person keeps its new data.

@@ -28,6 +28,8 @@ func listing(files string) *v1alpha1.Archives {
 			a.DataID, a.Error = "", "access denied"
 		case "other":
 			a.DataID = "x"
+		case "ours", "theirs":
+			a.Installation, list.Installation = word, "ours"
 		}
 		list.Items = append(list.Items, a)
 	}
@@ -51,6 +53,10 @@ func TestWhatAFolderMeans(t *testing.T) {
 		{"before-recovery old", "", "unknown"},
 		{"before-recovery old", "d", "unknown"},
 		{"after-recovery before-recovery old", "", "after-recovery"},
+		{"theirs theirs", "", "theirs"},
+		{"ours theirs", "d", "ours"},
+		{"theirs ours", "d", "unknown"},
+		{"ours theirs ours", "d", "unknown"},
 		{"deleted last", "", "deleted on purpose"},
 		{"deleted unreadable", "", "deleted on purpose"},
 		{"deleted before-recovery", "", "deleted on purpose"},

@@ -1,10 +1,12 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -69,9 +71,14 @@ func (p *plugin) listArchives(ctx context.Context, args []string) error {
 
 func printArchives(out io.Writer, status *v1alpha1.NoteWorkspaceStatus) {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	say(table, "ARCHIVE\tTIME\tNOTES\tBYTES\tDATA\tKEPT\n")
+	say(table, "ARCHIVE\tTIME\tNOTES\tBYTES\tDATA\tKEPT\tINSTALLATION\n")
 	for _, a := range status.Archives.Items {
 		notes, data, kept := strconv.FormatInt(a.Notes, 10), "same", "by keep"
+		writer := cmp.Or(a.Installation, "-")
+		if writer == status.Archives.Installation {
+			writer = "this"
+		}
+		isCounted := a.Installation == "" || writer == "this" || slices.Contains(status.RecoveredFrom, writer)
 		switch {
 		case a.Error != "":
 			notes, data, kept = "-", "unreadable", "always"
@@ -79,12 +86,13 @@ func printArchives(out io.Writer, status *v1alpha1.NoteWorkspaceStatus) {
 			data, kept = "-", "-"
 		case !retention.SameData(a.DataID, status.DataID):
 			data, kept = "other", "always"
-		case !retention.Applies(a.Name):
+		case !retention.Applies(a.Name), !isCounted:
 			kept = "always"
 		case a.HeldUntil != nil:
 			kept = "until " + a.HeldUntil.UTC().Format(time.DateOnly)
 		}
-		say(table, "%s\t%s\t%s\t%d\t%s\t%s\n", a.Name, a.Time.UTC().Format(time.RFC3339), notes, a.Bytes, data, kept)
+		at := a.Time.UTC().Format(time.RFC3339)
+		say(table, "%s\t%s\t%s\t%d\t%s\t%s\t%s\n", a.Name, at, notes, a.Bytes, data, kept, writer)
 	}
 	_ = table.Flush() // errors are ignored, as in say
 	if n := status.Archives.Omitted; n > 0 {

@@ -30,7 +30,7 @@ func risks(stacks []*stack) []risk {
 		},
 		{
 			hasNoSchedule, "no backups are scheduled",
-			"set spec.backup.schedule, or the operator's value defaults.backup.schedule",
+			"give the operator backup storage, and do not set an empty schedule (docs/operate/backup.md)",
 		},
 		{
 			func(ws *v1alpha1.NoteWorkspace) bool { return ws.Status.BackupsInCluster && !hasNoSchedule(ws) },

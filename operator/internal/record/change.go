@@ -162,6 +162,13 @@ func (r *Record) FinishRecovery(archive string) {
 	r.Occupied = false
 }
 
+// NoteOrigin remembers that the workspace was recovered from an archive of this installation, unless that is empty.
+func (r *Record) NoteOrigin(installation string) {
+	if installation != "" {
+		r.RecoveredFrom = with(r.RecoveredFrom, installation)
+	}
+}
+
 // EndAfterRecovery forgets that order.
 func (r *Record) EndAfterRecovery() { r.AfterRecovery = "" }
 

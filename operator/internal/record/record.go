@@ -33,6 +33,8 @@ type Record struct {
 	// Recoveries are the request ids that must not run again. Abandoned are those among them that did not succeed.
 	Recoveries []string `json:"recoveries,omitempty"`
 	Abandoned  []string `json:"abandoned,omitempty"`
+	// RecoveredFrom are the installations from whose archives the workspace was recovered.
+	RecoveredFrom []string `json:"recoveredFrom,omitempty"`
 	// Requested is the id that spec.recover had at the last reconcile.
 	Requested string `json:"requested,omitempty"`
 	// SeenWithoutRequest means that the object has waited for its storage without spec.recover. So a request is

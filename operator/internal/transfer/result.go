@@ -21,7 +21,8 @@ type Result struct {
 	CreatedAt time.Time        `json:"createdAt"`
 	Counts    map[string]int64 `json:"counts"`
 	Workspace struct {
-		DataID string `json:"dataId"`
+		DataID       string `json:"dataId"`
+		Installation string `json:"installation,omitempty"`
 	} `json:"workspace"`
 	// Archives are those in the folder, the newest first, without the number Omitted of the oldest.
 	Archives []retention.Archive `json:"archives"`
@@ -30,6 +31,8 @@ type Result struct {
 	Held []retention.Archive `json:"held"`
 	// DeletedAt is when the folder's workspace was last deleted on purpose.
 	DeletedAt time.Time `json:"deletedAt,omitzero"`
+	// Installation is the one that has listed the folder.
+	Installation string `json:"installation,omitempty"`
 	// Folders are those of the store, as namespace/name, without the number Omitted.
 	Folders []string `json:"folders,omitempty"`
 	// Report says what works after a restore or a recovery, and what does not.

@@ -8,6 +8,7 @@ import (
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/services/noteworks/retention"
 )
 
 // Runner runs tasks. *Jobs implements it.
@@ -58,6 +59,8 @@ type Task struct {
 
 	// Keep is how many archives a Backup keeps. 0 keeps all.
 	Keep int32
+	// RecoveredFrom are the other installations whose archives it counts.
+	RecoveredFrom []string
 	// Salvage lets a Backup write what is left of missing data.
 	Salvage bool
 
@@ -83,10 +86,16 @@ func ArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
 // AnyArchive returns the name for a task that concerns the whole folder.
 func AnyArchive(ws *v1alpha1.NoteWorkspace) string { return ws.Name + "/any.zip" }
 
-// IsArchiveName reports whether ArchiveName can return name for ws.
+// NightlyArchiveName is ArchiveName for a backup of the default schedule.
+func NightlyArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
+	return ws.Name + "/" + at.UTC().Format(timeInName) + "-" + retention.Nightly + ".zip"
+}
+
+// IsArchiveName reports whether ArchiveName or NightlyArchiveName can return name for ws.
 func IsArchiveName(ws *v1alpha1.NoteWorkspace, name string) bool {
-	at, err := time.Parse(timeInName+".zip", strings.TrimPrefix(name, ws.Name+"/"))
-	return err == nil && name == ArchiveName(ws, at)
+	stamp, _, _ := strings.Cut(strings.TrimPrefix(name, ws.Name+"/"), "Z")
+	at, err := time.Parse(timeInName, stamp+"Z")
+	return err == nil && (name == ArchiveName(ws, at) || name == NightlyArchiveName(ws, at))
 }
 
 // KeptArchiveName is ArchiveName for an archive that Keep neither counts nor deletes.
@@ -94,7 +103,12 @@ func KeptArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time, purpose string) s
 	return strings.TrimSuffix(ArchiveName(ws, at), ".zip") + "-" + purpose + ".zip"
 }
 
-func arguments(t Task, archive string) []string {
+// arguments takes the URLs of the archive and of the platform's store, and the id of this installation.
+func arguments(t Task, archive, store, installation string) []string {
+	self := "--installation=" + installation
+	if t.Kind == List {
+		return []string{"archive", string(t.Kind), archive, self}
+	}
 	if !t.Kind.needsStack() {
 		return []string{"archive", string(t.Kind), archive}
 	}
@@ -108,7 +122,14 @@ func arguments(t Task, archive string) []string {
 	case Restore:
 		return append(args, "--if-new", "--compare")
 	case Backup:
-		return append(args, "--keep", fmt.Sprint(t.Keep), "--data-id="+t.DataID, fmt.Sprint("--salvage=", t.Salvage))
+		for _, id := range t.RecoveredFrom {
+			args = append(args, "--recovered-from="+id)
+		}
+		if retention.HasPurpose(t.Archive, retention.Nightly) && t.Bucket == nil {
+			args = append(args, "--store="+store)
+		}
+		args = append(args, self, "--keep", fmt.Sprint(t.Keep))
+		return append(args, "--data-id="+t.DataID, fmt.Sprint("--salvage=", t.Salvage))
 	}
 	if t.ToUser.URL != "" {
 		args = append(args,
@@ -118,5 +139,5 @@ func arguments(t Task, archive string) []string {
 	for _, id := range t.Recoveries {
 		args = append(args, "--recovery", id)
 	}
-	return append(args, "--to-id", t.ToID, "--data-id="+t.DataID, "--check", fmt.Sprint(t.CheckBytes))
+	return append(args, self, "--to-id", t.ToID, "--data-id="+t.DataID, "--check", fmt.Sprint(t.CheckBytes))
 }

@@ -9,7 +9,7 @@
 //   - With the credentials of the platform's bucket, a workspace reaches only the archives of its own
 //     namespace.
 //
-// Imports Kubernetes' client and the API types, and the packages registry and stack.
+// Imports Kubernetes' client and the API types, and the packages registry, retention and stack.
 package transfer
 
 import (
@@ -47,7 +47,7 @@ const ReadOnlyMessage = "this installation is a rehearsal (global.rehearsal), an
 
 // Jobs runs tasks.
 type Jobs struct {
-	// Client reads Jobs, CronJobs, pods and Secrets from the API server, not from a cache.
+	// Client reads Jobs, CronJobs, pods, namespaces and Secrets from the API server, not from a cache.
 	Client client.Client
 	Tokens *registry.Tokens
 	Config Config
@@ -124,7 +124,12 @@ func (j *Jobs) start(ctx context.Context, t Task) (*batchv1.Job, error) {
 	if err != nil {
 		return nil, err
 	}
-	job, err := j.build(&template, t)
+	// The namespace's UID is the installation's id: unlike any stored value, a copy of the cluster gets a new one.
+	var own corev1.Namespace
+	if err := j.Client.Get(ctx, types.NamespacedName{Name: template.Namespace}, &own); err != nil {
+		return nil, err
+	}
+	job, err := j.build(&template, t, string(own.UID))
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +160,7 @@ func (j *Jobs) start(ctx context.Context, t Task) (*batchv1.Job, error) {
 }
 
 // build returns the Job for a task.
-func (j *Jobs) build(template *batchv1.CronJob, t Task) (*batchv1.Job, error) {
+func (j *Jobs) build(template *batchv1.CronJob, t Task, installation string) (*batchv1.Job, error) {
 	at, err := j.address(t)
 	if err != nil {
 		return nil, err
@@ -178,7 +183,7 @@ func (j *Jobs) build(template *batchv1.CronJob, t Task) (*batchv1.Job, error) {
 	}}}
 	pod := &job.Spec.Template.Spec
 	container := &pod.Containers[0]
-	container.Args = arguments(t, at)
+	container.Args = arguments(t, at, j.Config.Store, installation)
 	if t.TraceParent != "" {
 		container.Env = append(container.Env, corev1.EnvVar{Name: "TRACEPARENT", Value: t.TraceParent})
 	}

@@ -173,6 +173,7 @@ func (w Workflow) finishRecovery(ctx context.Context) error {
 	if w.Restoring() {
 		w.Record.EndRestore(condition.ReasonNotRestored, "")
 	}
+	w.Record.NoteOrigin(state.Result.Workspace.Installation)
 	w.Record.FinishRecovery(transfer.KeptArchiveName(w.Workspace, w.Now, retention.AfterRecovery))
 	return nil
 }
