@@ -15,7 +15,7 @@ import (
 
 func TestTheOwnerSeesHowTheLastBackupEnded(t *testing.T) {
 	t.Parallel()
-	w, folder := startWorld(t, nil), t.TempDir()
+	w, folder := startIdentified(t), t.TempDir()
 	ann := w.owner()
 	status := func() (s userrest.BackupStatus) {
 		_, err := ann.Do(w.ctx(), http.MethodGet, "/api/v1/backup", nil, nil, &s)
