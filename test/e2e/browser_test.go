@@ -22,6 +22,8 @@ func (p *platform) inBrowsers(t *testing.T, name string) *v1alpha1.NoteWorkspace
 	(&team{platform: p}).ready(t, w, time.Minute)
 	// Chromium aborts its requests whenever this machine gains or loses the network interface of a pod.
 	p.shell(t, t.TempDir(), "kubectl wait nw --all --for jsonpath='{.status.archives.listing}' --timeout 2m")
+	p.shell(t, t.TempDir(), "kubectl wait nw/"+name+" --for condition=BackedUp --timeout 3m\n"+ // nobody has asked for it
+		"kubectl wait nwb --all --for condition=Complete --timeout 3m")
 	owner, err := p.kube.CoreV1().Secrets(p.namespace).Get(t.Context(), w.Status.OwnerSecret, metav1.GetOptions{})
 	must(t, err)
 	browsers := exec.CommandContext(t.Context(), "npm", "run", "--silent", "e2e", "--", "tutorial")

@@ -23,7 +23,7 @@ import (
 )
 
 const (
-	// labelScheduled marks the NoteWorkspaceBackups that the operator created. Their names end with timeInName.
+	// labelScheduled marks the NoteWorkspaceBackups that the operator created. Their names have timeInName.
 	// Its value is Nightly or "true".
 	labelScheduled = "noteworks.dev/scheduled"
 	timeInName     = "20060102-1504"
@@ -77,6 +77,10 @@ func (s Schedule) Run(ctx context.Context) (r Result, err error) {
 	if len(all) > 0 {
 		newest = all[0]
 	}
+	before := condition.Of(s.Workspace, v1alpha1.ConditionBackedUp)
+	if r.Last.ScheduledAt == nil || before.Reason == condition.ReasonInvalidSchedule { // it was about another schedule
+		before = metav1.Condition{}
+	}
 	if s.isDue(times, newest, r.Last.ScheduledAt) {
 		newest, err = s.create(ctx)
 		if condition.IsRefusal(err) {
@@ -88,7 +92,7 @@ func (s Schedule) Run(ctx context.Context) (r Result, err error) {
 		}
 		r.Last.ScheduledAt = new(metav1.NewTime(s.Now).Rfc3339Copy())
 	}
-	r.BackedUp = s.withAge(s.conditionOf(newest), times, r.Last.Time)
+	r.BackedUp = s.withAge(s.conditionOf(newest, before), times, r.Last.Time)
 	return r, nil
 }
 
@@ -125,9 +129,10 @@ func (s Schedule) last(all []*v1alpha1.NoteWorkspaceBackup) (last v1alpha1.LastB
 		last = *s.Workspace.Status.Backup
 	}
 	last.ScheduledAt = nil
+	bySetSchedule := func(b *v1alpha1.NoteWorkspaceBackup) bool { return isScheduled(b) && !isNightly(b) }
 	if !s.ScheduledAt.IsZero() {
 		last.ScheduledAt = new(metav1.NewTime(s.ScheduledAt))
-	} else if i := slices.IndexFunc(all, isScheduled); i >= 0 { // records of release 0.5.0 lack it
+	} else if i := slices.IndexFunc(all, bySetSchedule); i >= 0 && !s.Nightly { // records of release 0.5.0 lack it
 		last.ScheduledAt = new(timeOf(all[i]))
 	}
 	if i := slices.IndexFunc(all, (*v1alpha1.NoteWorkspaceBackup).Complete); i >= 0 {
@@ -159,6 +164,7 @@ func (s Schedule) create(ctx context.Context) (*v1alpha1.NoteWorkspaceBackup, er
 		Spec: v1alpha1.NoteWorkspaceBackupSpec{Workspace: s.Workspace.Name},
 	}
 	if s.Nightly {
+		b.Name += "-" + Nightly
 		b.Labels[labelScheduled] = Nightly
 	}
 	err := s.Client.Create(report.Changing(ctx), b)
@@ -189,12 +195,9 @@ func (s Schedule) prune(ctx context.Context, all []*v1alpha1.NoteWorkspaceBackup
 	return nil
 }
 
-// conditionOf reports the newest backup, which may be nil. One that runs changes nothing until it takes too long.
-func (s Schedule) conditionOf(b *v1alpha1.NoteWorkspaceBackup) metav1.Condition {
-	last := condition.Of(s.Workspace, v1alpha1.ConditionBackedUp)
-	if last.Reason == condition.ReasonInvalidSchedule { // it has been corrected
-		last = metav1.Condition{}
-	}
+// conditionOf reports the newest backup, which may be nil. One that runs leaves the last condition until it takes too
+// long.
+func (s Schedule) conditionOf(b *v1alpha1.NoteWorkspaceBackup, last metav1.Condition) metav1.Condition {
 	if b == nil {
 		const message = "the first backup begins as soon as the workspace is ready"
 		return cmp.Or(last, condition.Unknown(condition.ReasonBackupRunning, message))

@@ -232,12 +232,15 @@ func (r *Reconciler) scheduleBackups(ctx context.Context, o *observation, allowe
 		}
 		return nil
 	}
+	last := o.Record.ScheduledAt
+	if setting.Nightly {
+		last = o.Record.NightlyAt
+	}
 	result, err := backup.Schedule{
-		Client: r.Client, Workspace: o.Workspace, Setting: setting,
-		Now: r.Now(), ScheduledAt: o.Record.ScheduledAt, Paused: !allowed,
+		Client: r.Client, Workspace: o.Workspace, Setting: setting, Now: r.Now(), ScheduledAt: last, Paused: !allowed,
 	}.Run(ctx)
 	if at := result.Last.ScheduledAt; at != nil {
-		o.Record.ScheduleBackup(at.UTC())
+		o.Record.ScheduleBackup(at.UTC(), setting.Nightly)
 	}
 	done.backedUp = result.BackedUp
 	if result.Last != (v1alpha1.LastBackup{}) {

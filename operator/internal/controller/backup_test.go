@@ -89,12 +89,17 @@ func TestANewWorkspaceIsBackedUpWithoutASchedule(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, route.None)
 	w.reconciler.Config.DefaultSchedule = backup.Nightly
-	off := w.apply("off", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Backup = &v1alpha1.Backup{} })
+	off := w.apply("off", func(ws *v1alpha1.NoteWorkspace) {
+		ws.Spec.Slug, ws.Spec.Backup = ws.Spec.Slug+"-off", &v1alpha1.Backup{}
+	})
 	ws := w.apply("acme")
-	w.transfers.set(complete())
 	for day := range 5 {
 		w.ahead.Store(int64(time.Duration(day) * 24 * time.Hour))
+		written := complete()
+		written.Result.CreatedAt = w.reconciler.Now()
+		w.transfers.set(written)
 		w.reconcile(off)
+		w.ready(off)
 		w.reconcile(ws)
 		w.backUp(ws)
 		w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, condition.ReasonBackedUp)
@@ -105,6 +110,23 @@ func TestANewWorkspaceIsBackedUpWithoutASchedule(t *testing.T) {
 	all := w.backups()
 	if len(all) != 3 || w.get(off).Status.Backup != nil {
 		t.Errorf("%d backups are left, and an empty schedule has %+v", len(all), w.get(off).Status.Backup)
+	}
+}
+
+func TestAScheduleThatReplacesTheNightlyBackupBeginsAtOnce(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	w.reconciler.Config.DefaultSchedule = backup.Nightly
+	ws := w.apply("acme")
+	w.reconcile(ws)
+	w.transfers.set(complete())
+	w.backUp(ws)
+	w.change(ws, nightly)
+	w.reconcile(ws)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionUnknown, condition.ReasonBackupRunning)
+	w.backUp(ws)
+	if task := w.transfers.asked(); task.Keep != 2 || len(w.backups()) != 2 {
+		t.Errorf("there are %d backups after the task %+v", len(w.backups()), task)
 	}
 }
 

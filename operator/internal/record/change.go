@@ -66,7 +66,13 @@ func (r *Record) Identify(workspaceID, dataID string, recoveries ...string) {
 func (r *Record) AwaitStorage() { r.SeenWithoutRequest = r.Requested == "" }
 
 // ScheduleBackup remembers when the schedule last began a backup.
-func (r *Record) ScheduleBackup(at time.Time) { r.ScheduledAt = at }
+func (r *Record) ScheduleBackup(at time.Time, nightly bool) {
+	if nightly {
+		r.NightlyAt = at
+	} else {
+		r.ScheduledAt = at
+	}
+}
 
 // EndLastBackup allows BackUpAndDelete to delete the data.
 func (r *Record) EndLastBackup() { r.LastBackupDone = true }

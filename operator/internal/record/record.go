@@ -44,8 +44,9 @@ type Record struct {
 	OwnerRules *workspacev1.OwnerRules `json:"ownerRules,omitempty"`
 	// AfterRecovery is the archive that the last recovery has yet to write.
 	AfterRecovery string `json:"afterRecovery,omitempty"`
-	// ScheduledAt is when the schedule last began a backup.
+	// ScheduledAt is when a schedule that somebody has set last began a backup, and NightlyAt when the default did.
 	ScheduledAt time.Time `json:"scheduledAt,omitzero"`
+	NightlyAt   time.Time `json:"nightlyAt,omitzero"`
 
 	// Restore is the outcome of spec.restoreFrom so far, as a reason of the condition Restored.
 	Restore      string `json:"restore,omitempty"`
