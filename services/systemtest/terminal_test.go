@@ -177,6 +177,13 @@ func TestPullKeepsAFolderUpToDateAndLeavesOtherFilesAlone(t *testing.T) {
 		t.Error("the empty folder is still there")
 	}
 
+	w.must(os.WriteFile(filepath.Join(dir, "Other.md"), []byte("Edited here"), 0o600))
+	status, _, told := s.tries("", "pull", dir)
+	_, aside, _ := strings.Cut(strings.TrimSpace(told), "Other.md was changed locally. Your version is now ")
+	if status != 0 || w.fileText(aside) != "Edited here" {
+		t.Errorf("after a local change: status %d, %s", status, told)
+	}
+
 	s.runs("Theirs", "new", "Mine")
 	s.fails(1, "Mine.md is not from an earlier pull", "", "pull", dir)
 	s.fails(1, "is a copy of", "", "pull", dir, "--below", top)

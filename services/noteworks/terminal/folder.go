@@ -3,6 +3,7 @@ package terminal
 import (
 	"archive/zip"
 	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -21,16 +22,20 @@ const listFile, partFile = ".noteworks.json", ".noteworks.part"
 type folder struct {
 	Source string   `json:"source"`
 	Files  []string `json:"files"`
+	// Sums has the SHA-256 of each file as the last complete pull left it. Lists of 0.8.0 have none.
+	Sums map[string]string `json:"sha256,omitempty"`
 
-	root *os.Root
+	root  *os.Root
+	aside string // this pull's folder in asideDir, once it exists
 }
 
 // pulled says what happened to the files.
 type pulled struct {
-	Added     []string `json:"added"`
-	Changed   []string `json:"changed"`
-	Deleted   []string `json:"deleted"`
-	Unchanged int      `json:"unchanged"`
+	Added     []string    `json:"added"`
+	Changed   []string    `json:"changed"`
+	Deleted   []string    `json:"deleted"`
+	Unchanged int         `json:"unchanged"`
+	PutAside  []movedFile `json:"putAside"`
 }
 
 func openFolder(dir, source string) (*folder, error) {
@@ -63,7 +68,7 @@ func hidden(name string) bool { return !fs.ValidPath(name) || strings.Contains("
 
 // update makes the folder have these files in place of the earlier ones.
 func (f *folder) update(files []*zip.File) (pulled, error) {
-	done := pulled{Added: []string{}, Changed: []string{}, Deleted: []string{}}
+	done := pulled{Added: []string{}, Changed: []string{}, Deleted: []string{}, PutAside: []movedFile{}}
 	names, wanted := []string{}, map[string]bool{}
 	for _, one := range files {
 		names, wanted[one.Name] = append(names, one.Name), true
@@ -79,16 +84,23 @@ func (f *folder) update(files []*zip.File) (pulled, error) {
 		if wanted[name] {
 			continue
 		}
+		if err := f.keepLocalChange(name, &done); err != nil {
+			return done, err
+		}
 		if err := f.remove(name); err != nil {
 			return done, err
 		}
 		done.Deleted = append(done.Deleted, name)
 	}
+	sums := map[string]string{}
 	for _, one := range files {
-		if err := f.put(one, &done); err != nil {
+		sum, err := f.put(one, &done)
+		if err != nil {
 			return done, fmt.Errorf("%s: %w", one.Name, err)
 		}
+		sums[one.Name] = sum
 	}
+	f.Sums = sums
 	return done, f.list(names)
 }
 
@@ -105,11 +117,18 @@ func (f *folder) check(files []*zip.File) error {
 		if ours[one.Name] {
 			continue
 		}
-		there, same, err := f.has(one)
+		there, sum, err := f.local(one.Name)
 		if err != nil {
 			return err
 		}
-		if there && !same && !f.isOursByAnotherName(one.Name) {
+		if !there {
+			continue
+		}
+		theirs, err := sumOf(one.Open())
+		if err != nil {
+			return err
+		}
+		if sum != theirs && !f.isOursByAnotherName(one.Name) {
 			return fmt.Errorf("%s is not from an earlier pull, and a note has its name. Move it away; the folder is as it was", one.Name)
 		}
 	}
@@ -125,17 +144,17 @@ func (f *folder) isOursByAnotherName(name string) bool {
 	})
 }
 
-// has reports whether the folder has a file of that name, and whether it has the same content.
-func (f *folder) has(file *zip.File) (there, same bool, err error) {
-	ours, err := sumOf(f.root.Open(file.Name))
+// local reports whether the folder has something of that name. Its hash is empty unless it is an ordinary file.
+func (f *folder) local(name string) (there bool, sum string, err error) {
+	info, err := f.root.Lstat(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return false, false, nil
+		return false, "", nil
 	}
-	if err != nil {
-		return true, false, err
+	if err != nil || !info.Mode().IsRegular() {
+		return true, "", err
 	}
-	theirs, err := sumOf(file.Open())
-	return true, ours == theirs, err
+	sum, err = sumOf(f.root.Open(name))
+	return true, sum, err
 }
 
 func sumOf(content io.ReadCloser, err error) (string, error) {
@@ -144,27 +163,34 @@ func sumOf(content io.ReadCloser, err error) (string, error) {
 	}
 	sum := sha256.New()
 	_, err = io.Copy(sum, content)
-	return string(sum.Sum(nil)), errors.Join(err, content.Close())
+	return hex.EncodeToString(sum.Sum(nil)), errors.Join(err, content.Close())
 }
 
-// put writes a file unless it is there as it is.
-func (f *folder) put(file *zip.File, done *pulled) error {
-	switch there, same, err := f.has(file); {
+// put writes a file unless it is there as it is, and returns its hash.
+func (f *folder) put(file *zip.File, done *pulled) (string, error) {
+	theirs, err := sumOf(file.Open())
+	if err != nil {
+		return "", err
+	}
+	switch there, sum, err := f.local(file.Name); {
 	case err != nil:
-		return err
-	case same:
+		return "", err
+	case sum == theirs:
 		done.Unchanged++
-		return nil
+		return theirs, nil
 	case there:
 		done.Changed = append(done.Changed, file.Name)
 	default:
 		done.Added = append(done.Added, file.Name)
 	}
+	if err := f.keepLocalChange(file.Name, done); err != nil {
+		return "", err
+	}
 	content, err := file.Open()
 	if err != nil {
-		return err
+		return "", err
 	}
-	return errors.Join(f.write(file.Name, content), content.Close())
+	return theirs, errors.Join(f.write(file.Name, content), content.Close())
 }
 
 // write replaces a file at once, so that readers never see a part of it.

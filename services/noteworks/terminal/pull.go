@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -16,8 +17,8 @@ func (s *session) pull() *cobra.Command {
 	var below string
 	c := &cobra.Command{
 		Use: "pull FOLDER", Short: "download notes into a folder of Markdown, for Git or grep", Args: cobra.ExactArgs(1),
-		Long: "Bring a folder of Markdown up to date with your notes and their files. It replaces and deletes only files that it wrote itself, " +
-			"also if you have changed them. Nothing goes back to the workspace.",
+		Long: "Bring a folder of Markdown up to date with your notes and their files. It replaces and deletes only files that it wrote itself. " +
+			"If you have changed one, it moves to " + asideDir + " in the folder. Nothing goes back to the workspace.",
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
 			id, err := a.idOfFlag(ctx, below)
@@ -25,6 +26,10 @@ func (s *session) pull() *cobra.Command {
 				return err
 			}
 			done, err := a.pull(ctx, id, args[0])
+			for _, moved := range done.PutAside { // also after a failure
+				s.tell("%s was changed locally. Your version is now %s",
+					printable(filepath.Join(args[0], moved.File)), printable(filepath.Join(args[0], moved.To)))
+			}
 			if err != nil {
 				return err
 			}
