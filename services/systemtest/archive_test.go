@@ -121,10 +121,15 @@ func (w *world) backup(slug string) (path string, m archive.Manifest) {
 	return path, m
 }
 
-// requireSame waits until the workspace's archive has the same hashes. What the restore has caused takes
-// a moment.
+// requireSame waits until the workspace's archive has the same hashes, except that of the audit log, which
+// records the restore. What the restore has caused takes a moment.
 func (w *world) requireSame(slug string, want archive.Manifest) {
 	w.t.Helper()
+	withoutLog := func(all []archive.Entry) []archive.Entry {
+		isLog := func(e archive.Entry) bool { return e.Name == "data/audit_entries.jsonl" }
+		return slices.DeleteFunc(slices.Clone(all), isLog)
+	}
+	want.Entries = withoutLog(want.Entries)
 	var got archive.Manifest
 	defer func() {
 		for i, e := range got.Entries {
@@ -135,6 +140,7 @@ func (w *world) requireSame(slug string, want archive.Manifest) {
 	}()
 	servicetest.Eventually(w.t, "the same hashes", func() bool {
 		_, got = w.backup(slug)
+		got.Entries = withoutLog(got.Entries)
 		return slices.Equal(got.Entries, want.Entries)
 	})
 }

@@ -23,6 +23,7 @@ func TestARestoreFailsIfTheWorkspaceThenDiffersFromItsArchive(t *testing.T) {
 	w.must(err)
 	path, _ := w.backup(w.slug)
 	other := w.rewritten(path, "data/notes.jsonl", `"title"`, ` "title"`) // the space is not read back
+	other = w.rewritten(other, "data/audit_entries.jsonl", `"action"`, ` "action"`)
 	restore := []string{
 		"restore", other, "--workspace", to.slug, "--data", w.data, "-o", "json",
 		"--if-new", "--compare", "--compare-for", "0",
@@ -30,7 +31,8 @@ func TestARestoreFailsIfTheWorkspaceThenDiffersFromItsArchive(t *testing.T) {
 
 	var out, complaint bytes.Buffer
 	status := cli.Run(w.ctx(), restore, &out, &complaint)
-	if status != 1 || out.Len() > 0 || !strings.Contains(complaint.String(), "differs from the archive in data/notes.jsonl") {
+	const want = "differs from the archive in data/audit_entries.jsonl, data/notes.jsonl"
+	if status != 1 || out.Len() > 0 || !strings.Contains(complaint.String(), want) {
 		t.Errorf("status %d: %s%s", status, &out, &complaint)
 	}
 	if status := cli.Run(w.ctx(), restore, &out, &complaint); status != 0 || strings.TrimSpace(out.String()) != "{}" {

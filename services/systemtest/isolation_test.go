@@ -242,7 +242,10 @@ func TestWithoutPoliciesAMoveLeavesOtherWorkspacesUnchanged(t *testing.T) {
 	from.deleteWorkspace()
 	to.settle()
 
-	if _, moved := to.backup("default"); !maps.Equal(moved.Counts, manifest.Counts) {
+	_, moved := to.backup("default")
+	delete(moved.Counts, "audit_entries") // the log has the move, too
+	delete(manifest.Counts, "audit_entries")
+	if !maps.Equal(moved.Counts, manifest.Counts) {
 		t.Errorf("the target has %v, and the source had %v", moved.Counts, manifest.Counts)
 	}
 	requireSource("moving out")

@@ -1049,6 +1049,10 @@ CREATE POLICY relay_does ON public.outbox_forgotten USING ((current_setting('not
 
 CREATE POLICY relay_reads ON public.outbox FOR SELECT USING ((current_setting('noteworks.relay'::text, true) = 'on'::text));
 
+CREATE POLICY replaces ON public.audit_entries FOR DELETE USING (((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid) AND (NOT (EXISTS ( SELECT
+   FROM public.people
+  WHERE (people.workspace_id = audit_entries.workspace_id))))));
+
 CREATE POLICY rotation_deletes ON public.outbox FOR DELETE USING ((current_setting('noteworks.relay'::text, true) = 'on'::text));
 
 ALTER TABLE public.sessions ENABLE ROW LEVEL SECURITY;

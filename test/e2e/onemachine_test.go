@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -112,7 +113,8 @@ func runCommand(t *testing.T, args ...string) []byte {
 }
 
 // archiveAtRest calls write until it has written an archive in which no background job waits. It
-// returns the file, and the names, sizes and hashes in its manifest.
+// returns the file, and the names, sizes and hashes in its manifest, except those of the audit log,
+// which records each download and restore.
 func archiveAtRest(t *testing.T, write func(path string)) (path string, entries []any) {
 	t.Helper()
 	eventually(t, time.Minute, "no job waits", func(context.Context) error {
@@ -133,5 +135,8 @@ func archiveAtRest(t *testing.T, write func(path string)) (path string, entries 
 		}
 		return nil
 	})
-	return path, entries
+	return path, slices.DeleteFunc(entries, func(e any) bool {
+		entry, _ := e.(map[string]any)
+		return entry["name"] == "data/audit_entries.jsonl"
+	})
 }

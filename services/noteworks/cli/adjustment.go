@@ -14,6 +14,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
+
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/transfer"
 )
@@ -32,6 +34,8 @@ type adjustments struct {
 	expired map[string]bool
 	// orphans has the owner of each note whose owner was deleted during the backup.
 	orphans map[string]string
+	// logged has the ids of the archive's audit entries that no retention can have deleted.
+	logged map[uuid.UUID]bool
 }
 
 // treatment says how a row is compared.
@@ -56,6 +60,7 @@ func (a adjustments) rules() map[string]rule {
 		"notes":         a.note,
 		"grants":        a.grant,
 		"notifications": a.notification,
+		auditLog:        a.auditEntry,
 	}
 }
 
@@ -132,10 +137,25 @@ func (a adjustments) notification(r row) treatment {
 	return asWritten
 }
 
+// auditLog is the table that every restore adds to.
+const auditLog = "audit_entries"
+
+// auditKept is the shortest retention of the audit log that can be set.
+const auditKept = 30 * 24 * time.Hour
+
+// auditEntry allows new entries, such as that of the restore, and that old ones are deleted.
+func (a adjustments) auditEntry(r row) treatment {
+	if a.logged[r.id()] {
+		return asWritten
+	}
+	return ignored
+}
+
 func adjustmentsOf(from *archive.Reader, now time.Time) (adjustments, error) {
 	a := adjustments{
 		written: from.Manifest.CreatedAt, forgotten: now.Add(-transfer.KeepExpired),
 		people: map[string]row{}, expired: map[string]bool{}, orphans: map[string]string{},
+		logged: map[uuid.UUID]bool{},
 	}
 	_, err := digestOfTable(from, "people", func(r row) treatment {
 		id, until := r.text("id"), r.time("guest_until")
@@ -152,6 +172,16 @@ func adjustmentsOf(from *archive.Reader, now time.Time) (adjustments, error) {
 	_, err = digestOfTable(from, "notes", func(r row) treatment {
 		if owner := r.text("owner_id"); a.people[owner] == nil {
 			a.orphans[r.text("id")] = owner
+		}
+		return ignored
+	})
+	if err != nil {
+		return a, err
+	}
+	const margin = 24 * time.Hour // for the time that the comparison takes, and for clocks that differ
+	_, err = digestOfTable(from, auditLog, func(r row) treatment {
+		if r.time("at").After(now.Add(margin - auditKept)) {
+			a.logged[r.id()] = true
 		}
 		return ignored
 	})
@@ -266,6 +296,11 @@ func (r row) text(field string) (value string) {
 
 func (r row) time(field string) (value time.Time) {
 	_ = json.Unmarshal(r[field], &value)
+	return value
+}
+
+func (r row) id() (value uuid.UUID) {
+	_ = json.Unmarshal(r["id"], &value)
 	return value
 }
 

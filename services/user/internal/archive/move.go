@@ -32,7 +32,6 @@ func Moved() []pgcopy.Table {
 		}.Whole(),
 		pgcopy.Table{Name: "connected_apps", Order: "token_id"}.Whole(),
 		pgcopy.Table{Name: "app_secrets", Order: "hash"}.Whole(),
-		pgcopy.Table{Name: "audit_entries", Order: "at, id"}.Whole(),
 		pgcopy.Table{Name: "mail", Order: "id", Encrypted: "body"}.Whole(),
 		pgcopy.Jobs(mail.Send{}.Kind()),
 	}

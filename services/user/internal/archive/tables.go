@@ -68,6 +68,13 @@ func Tables() []pgcopy.Table {
 			Columns: []string{"id", "person_id", "name", "scope", "hash", "created_at", "expires_at", "used_at", "address", "below", "only_suggest", "no_sharing"},
 			In:      map[string]string{"below": "coalesce(r.below, '')", "only_suggest": "coalesce(r.only_suggest, false)", "no_sharing": "coalesce(r.no_sharing, false)"},
 		},
+		{
+			Name: "audit_entries", Order: "at, id",
+			Columns: []string{
+				"id", "at", "action", "actor_id", "actor_name", "session_id", "object_kind", "object_id", "object_name",
+				"details", "address", "agent", "trace_id",
+			},
+		},
 	}
 }
 
@@ -131,8 +138,8 @@ func (a Part) Dump(ctx context.Context, of transfer.Request, begun func() error,
 var ErrNotEmpty = errs.Conflict("workspace-not-empty",
 	"The workspace is not empty: it has more people than its first owner, or groups, links or invitations. An archive can only fill a new workspace.")
 
-// Load implements transfer.Store. The archive's people replace the first owner. There are no events
-// about them, because the note service gets the same entries.
+// Load implements transfer.Store. The archive's people replace the first owner, and its audit log replaces
+// the workspace's. There are no events about them, because the note service gets the same entries.
 func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Reader, commit func() error) error {
 	return a.DB.Fill(ctx, target.Workspace, func(tx *gorm.DB) error {
 		in, err := a.Workspaces.Lock(tx, tenant.ID(target.Workspace))
@@ -141,6 +148,9 @@ func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Re
 		}
 		first, err := removeFirstOwner(tx)
 		if err != nil {
+			return err
+		}
+		if err := clearLog(tx); err != nil {
 			return err
 		}
 		if err := a.load(tx, in, from); err != nil {
@@ -183,7 +193,10 @@ func (a Part) load(tx *gorm.DB, in workspace.Workspace, from transfer.Reader) er
 	if err := a.resumeReminders(tx, in); err != nil {
 		return err
 	}
-	return a.restoreRules(tx, in, archived)
+	if err := a.restoreRules(tx, in, archived); err != nil {
+		return err
+	}
+	return a.recordRestore(tx, in)
 }
 
 // removeFirstOwner deletes the owner of a new workspace, with their sessions.

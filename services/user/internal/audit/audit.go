@@ -58,6 +58,7 @@ const (
 	AuditDownloaded   Action = "audit.downloaded"
 	ArchiveDownloaded Action = "archive.downloaded" // recorded before the download begins
 	ArchiveFailed     Action = "archive.failed"     // the download ended early
+	ArchiveRestored   Action = "archive.restored"   // the entries before it are the archive's
 	NoteCreated       Action = "note.created"       // this and the next two only by an assistant
 	NoteEdited        Action = "note.edited"
 	NoteCommented     Action = "note.commented"
@@ -88,7 +89,7 @@ func Actions() []Action {
 		NoteGiven, NoteMoved, NoteRestricted, NoteUnrestricted,
 		GroupCreated, GroupChanged, GroupDeleted, MemberAdded, MemberRemoved, TokenCreated, TokenEnded,
 		WorkspaceCreated, WorkspaceChanged, AuditDownloaded, ArchiveDownloaded, ArchiveFailed, NoteShared, NoteUnshared, NoteTrashed, NoteRestored, NoteDeleted,
-		NoteCreated, NoteEdited, NoteCommented,
+		NoteCreated, NoteEdited, NoteCommented, ArchiveRestored,
 		NoteExported, NotesExported, LinkCreated, LinkEnded,
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"regexp"
 	"testing"
 	"time"
 
@@ -68,7 +69,8 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	if err := part.Load(t.Context(), transfer.Target{Workspace: string(to)}, before, nothing); err != nil {
 		t.Fatal(err)
 	}
-	if got := dump(string(to)).String(); got != want {
+	theRestore := regexp.MustCompile(`.*"archive.restored".*\n`)
+	if got := theRestore.ReplaceAllString(dump(string(to)).String(), ""); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 	if n := w.db.Count(t, "select count(*) from identities where workspace_id = $1", to); n != 1 {

@@ -30,11 +30,6 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"app_secrets": "hash token_id expires_at",
 		}},
 		{Is: pgtest.Moved, Why: "the token for SCIM", Columns: columns{"workspaces": "scim_hash scim_since"}},
-		// It tells what happened in an installation, and nothing may replace it. It has a download of its own.
-		{Is: pgtest.Moved, Why: "the [audit log](../administer/audit.md)", Columns: columns{
-			"audit_entries": `id at action actor_id actor_name session_id object_kind object_id object_name details
-				address agent trace_id`,
-		}},
 		// They would come twice.
 		{Is: pgtest.Moved, Why: "waiting e-mails", Columns: columns{"mail": "id body created_at"}, Jobs: "send-mail"},
 		// They lead to the old address, and expire soon.
