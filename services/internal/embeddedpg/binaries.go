@@ -10,9 +10,8 @@ import (
 	"strings"
 )
 
-// stateDir is used only when this process is root. It contains files that PostgreSQL's account must
-// reach: copies of the binaries, and data directories that were requested in a closed place such as
-// /root.
+// stateDir is used only when this process is root. It contains copies of the binaries, if PostgreSQL's
+// account cannot reach them in their place. Releases up to 0.8.0 also put data there, behind a link.
 const stateDir = "/var/lib/noteworks"
 
 // ErrNoBinaries means that PostgreSQL's programs are not where they should be.

@@ -1,18 +1,14 @@
 package embeddedpg
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
-	"time"
 
 	"noteworks.dev/services/internal/disk"
 )
@@ -31,14 +27,15 @@ type home struct {
 	dir     string
 	account account
 	lock    *os.File
+	handle  *os.File // the open directory if the account cannot reach it by its path; see forProgram
 }
 
 func (h home) cluster() string      { return filepath.Join(h.dir, "cluster") }
 func (h home) passwordFile() string { return filepath.Join(h.dir, "superuser") }
 func (h home) socketFile() string   { return filepath.Join(h.dir, "socket") }
 
-// openHome creates or finds the data directory in a place that the account can reach, and locks it.
-func openHome(dataDir string, acc account, log *slog.Logger) (home, error) {
+// openHome creates or finds the data directory, and locks it.
+func openHome(dataDir string, acc account) (home, error) {
 	if dataDir == "" {
 		return home{}, errors.New("PostgreSQL needs a data directory")
 	}
@@ -46,7 +43,7 @@ func openHome(dataDir string, acc account, log *slog.Logger) (home, error) {
 	if err != nil {
 		return home{}, fmt.Errorf("data directory %s: %w", dataDir, err)
 	}
-	dir, err := locate(asked, acc, mover{stateDir: stateDir, log: log})
+	dir, err := locate(asked)
 	if err != nil {
 		return home{}, fmt.Errorf("data directory %s: %w", asked, err)
 	}
@@ -60,6 +57,9 @@ func openHome(dataDir string, acc account, log *slog.Logger) (home, error) {
 	}
 	if h.lock, err = lockFile(filepath.Join(dir, "lock")); err != nil {
 		return home{}, fmt.Errorf("%s: %w", asked, err)
+	}
+	if h.handle, err = h.account.openIfUnreachable(dir); err != nil {
+		return home{}, errors.Join(err, h.unlock())
 	}
 	return h, nil
 }
@@ -78,86 +78,17 @@ func ownerOf(path string, acc account) account {
 }
 
 // locate returns the real directory behind the requested one, and creates it if necessary.
-func locate(asked string, acc account, mv mover) (string, error) {
-	if _, err := os.Lstat(asked); err == nil {
-		return locateExisting(asked, acc, mv)
-	} else if !errors.Is(err, fs.ErrNotExist) {
-		return "", err
+func locate(asked string) (string, error) {
+	if target, dangles := danglingLink(asked); dangles {
+		return "", fmt.Errorf("it is a link to %s, which does not exist", target)
 	}
 	if err := os.MkdirAll(filepath.Dir(asked), 0o755); err != nil { // only the data directory itself is private
 		return "", err
 	}
-	ok, err := acc.reaches(asked)
-	if err != nil {
-		return "", err
-	}
-	if !ok {
-		return mv.moveOut(asked)
-	}
 	if err := os.Mkdir(asked, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return "", err
 	}
-	return asked, nil
-}
-
-// locateExisting follows the link from an earlier start, and moves an empty directory that the
-// account cannot reach.
-func locateExisting(asked string, acc account, mv mover) (string, error) {
-	dir, err := filepath.EvalSymlinks(asked)
-	if err != nil {
-		return "", err
-	}
-	ok, err := ownerOf(filepath.Join(dir, "cluster"), acc).reaches(dir)
-	if err != nil || ok {
-		return dir, err
-	}
-	if err := os.Remove(dir); err != nil {
-		return "", fmt.Errorf("the account that runs PostgreSQL cannot reach it, and it is not empty: %w", err)
-	}
-	return mv.moveOut(asked)
-}
-
-// mover moves data directories to a place that the account can reach.
-type mover struct {
-	stateDir string
-	log      *slog.Logger
-}
-
-// moveOut creates the directory below stateDir, and a link to it at the requested path. The link
-// marks the data as in use. Without the link, an older directory of the same name is renamed, but
-// never opened or deleted.
-func (m mover) moveOut(asked string) (string, error) {
-	sum := sha256.Sum256([]byte(asked))
-	dir := filepath.Join(m.stateDir, filepath.Base(asked)+"-"+hex.EncodeToString(sum[:6]))
-	if err := makeOpenDir(m.stateDir); err != nil {
-		return "", err
-	}
-	if err := m.putAside(dir); err != nil {
-		return "", err
-	}
-	if err := os.Mkdir(dir, 0o700); err != nil {
-		return "", err
-	}
-	if err := os.Symlink(dir, asked); err != nil {
-		return "", err
-	}
-	m.log.Info("PostgreSQL's account cannot reach the data directory; using a symbolic link",
-		"asked", asked, "dir", dir)
-	return dir, nil
-}
-
-func (m mover) putAside(dir string) error {
-	if _, err := os.Lstat(dir); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	old := dir + ".old-" + time.Now().UTC().Format("20060102T150405.000000")
-	if err := os.Rename(dir, old); err != nil {
-		return err
-	}
-	m.log.Warn("renamed an older data directory whose link is missing", "dir", old)
-	return nil
+	return filepath.EvalSymlinks(asked)
 }
 
 // lockFile takes the lock or fails immediately. The kernel releases it when the process ends.
@@ -200,6 +131,9 @@ func writeOwner(f *os.File) error {
 }
 
 func (h home) unlock() error {
+	if h.handle != nil {
+		_ = h.handle.Close() // it holds no data
+	}
 	if err := disk.Unlock(h.lock); err != nil {
 		return fmt.Errorf("unlock %s: %w", h.dir, err)
 	}

@@ -84,7 +84,8 @@ func (h home) runInitdb(ctx context.Context, bin binaries, dir, ctype string) ([
 		return nil, err
 	}
 	cmd := exec.CommandContext(ctx, bin.initdb(), // the path of the binaries that prepareBinaries returned
-		"--pgdata="+dir, "--username="+superuser, "--pwfile="+h.passwordFile(), "--auth=scram-sha-256",
+		"--pgdata="+h.forProgram(dir), "--pwfile="+h.forProgram(h.passwordFile()),
+		"--username="+superuser, "--auth=scram-sha-256",
 		"--wal-segsize=2", // MB: a new database creates its segments, filled with zeros, while commits wait; the default of 16 MB takes noticeably longer
 		"--encoding=UTF8", "--locale=C", "--lc-ctype="+ctype,
 		"--no-sync", // the server's first checkpoint syncs everything
@@ -92,8 +93,6 @@ func (h home) runInitdb(ctx context.Context, bin binaries, dir, ctype string) ([
 	if major >= 17 { // only tests use older ones
 		cmd.Args = append(cmd.Args, "--locale-provider=builtin", "--builtin-locale=C.UTF-8")
 	}
-	cmd.Dir = h.dir
-	cmd.Env = environment()
-	cmd.SysProcAttr = processAttributes(h.account)
+	h.prepare(cmd)
 	return cmd.CombinedOutput()
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"net"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -28,14 +29,21 @@ func (h home) endOrphan(ctx context.Context, keep string, log *slog.Logger) erro
 	if err := os.Remove(filepath.Join(h.cluster(), "postmaster.pid")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("delete the lock file of a dead PostgreSQL: %w", err)
 	}
-	left := h.recordedSocket()
-	if left == "" || left == keep {
-		return nil
-	}
-	if err := os.RemoveAll(left); err != nil {
-		return fmt.Errorf("delete the socket of a dead PostgreSQL: %w", err)
+	if left := h.recordedSocket(); left != "" && left != keep && !isListening(ctx, left) {
+		_ = os.RemoveAll(left) // in a copy, it may belong to another account
 	}
 	return nil
+}
+
+// isListening reports whether a server uses a socket directory. A copy of a data directory names that of its original.
+func isListening(ctx context.Context, socketDir string) bool {
+	for _, socket := range socketsIn(socketDir) {
+		if conn, err := new(net.Dialer).DialContext(ctx, "unix", socket); err == nil {
+			_ = conn.Close() // nothing was sent
+			return true
+		}
+	}
+	return false
 }
 
 func (h home) endProcesses(ctx context.Context, recorded int, log *slog.Logger) error {

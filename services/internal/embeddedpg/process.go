@@ -20,10 +20,11 @@ type process struct {
 // startProcess starts the server so that it ends with this process.
 func startProcess(path string, args []string, h home, log *os.File) (*process, error) {
 	cmd := exec.Command(path, args...) //nolint:noctx // our own binary; it ends by Stop, not with the start's context
-	cmd.Dir = h.cluster()
-	cmd.Env = environment()
+	h.prepare(cmd)
+	if h.handle == nil {
+		cmd.Dir = h.cluster() // serverProcesses finds it even before it changes to there itself
+	}
 	cmd.Stdout, cmd.Stderr = log, log
-	cmd.SysProcAttr = processAttributes(h.account)
 	p := &process{cmd: cmd, done: make(chan struct{})}
 	started := make(chan error, 1)
 	go p.run(started)

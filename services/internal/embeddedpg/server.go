@@ -6,10 +6,11 @@
 //   - The server ends with the process that started it, also if that process is killed.
 //   - One process at a time uses a data directory. A second one gets an error immediately.
 //   - Committed data survives any restart.
+//   - A copy of a data directory starts, also with other owners and modes, and leaves its original alone.
 //   - Data of an earlier major version is upgraded, and its files are kept for two weeks.
 //
-// PostgreSQL refuses to run as root. For root, it runs under another account, in places that the
-// account can reach.
+// PostgreSQL refuses to run as root. For root, it runs under another account. The data stays in its
+// directory, also below a private one.
 //
 // Imports pgx, x/sys, disk and the standard library. Knows nothing of the services or their tables.
 package embeddedpg
@@ -33,8 +34,8 @@ const startTimeout = 60 * time.Second
 
 // Config configures a server.
 type Config struct {
-	// DataDir contains the cluster, its password, log and lock. It is created if missing. For root
-	// it may become a symbolic link to a place that the server's account can reach.
+	// DataDir contains the cluster, its password, log and lock. It is created if missing, and
+	// may be a symbolic link.
 	DataDir string
 	// BinDir is a folder with PostgreSQL's bin, lib and share. If empty, the server searches for
 	// .tools/postgres from the working directory upwards.
@@ -81,7 +82,7 @@ func Start(ctx context.Context, cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, err := openHome(cfg.DataDir, acc, log)
+	h, err := openHome(cfg.DataDir, acc)
 	if err != nil {
 		return nil, err
 	}
@@ -95,6 +96,9 @@ func Start(ctx context.Context, cfg Config) (*Server, error) {
 // open runs once for each Server; boot also runs for each Restart.
 func (s *Server) open(ctx context.Context) error {
 	if err := s.home.endOrphan(ctx, s.socket, s.log); err != nil {
+		return err
+	}
+	if err := s.home.repair(); err != nil {
 		return err
 	}
 	if err := s.moveOn(ctx); err != nil {
@@ -136,7 +140,7 @@ func (s *Server) spawn() (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	args := append([]string{"-D", s.home.cluster()}, arguments(major, s.socket, s.settings)...)
+	args := append([]string{"-D", s.home.forProgram(s.home.cluster())}, arguments(major, s.socket, s.settings)...)
 	proc, err := startProcess(s.bin.postgres(), args, s.home, logFile)
 	if err != nil {
 		return nil, fmt.Errorf("start PostgreSQL: %w", err)

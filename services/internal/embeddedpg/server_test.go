@@ -72,20 +72,25 @@ func TestTheServerFromNpmStarts(t *testing.T) {
 	mustExec(t, connect(t, s.AdminURL()), "create extension pg_trgm")
 }
 
-// Only its owner can enter the directory. For root, the data is therefore in another place, and
-// must be found again.
-func TestDataSurvivesAStop(t *testing.T) {
+// Only its owner can enter the folder above the data, as with /root. Under root, PostgreSQL runs as another user.
+func TestDataStaysInItsDirectoryBelowAPrivateOneAndOpensBehindALink(t *testing.T) {
 	t.Parallel()
-	dir := filepath.Join(t.TempDir(), "data")
+	testenv.AwaitRoomForServers(t)
+	private := t.TempDir()
+	must(t, os.Chmod(private, 0o700))
+	dir, link := filepath.Join(private, "data"), filepath.Join(private, "link")
 	first := start(t, dir)
-	t.Cleanup(func() { _ = os.RemoveAll(first.DataDir()) })
-	mustExec(t, connect(t, first.AdminURL()), "create table kept (n int)")
-	if err := first.Stop(t.Context()); err != nil {
-		t.Fatal(err)
+	mustExec(t, connect(t, first.AdminURL()), "create table kept as select 1")
+	first.Kill()
+	must(t, first.Restart(t.Context()))
+	must(t, first.Stop(t.Context()))
+	if info, err := os.Lstat(dir); err != nil || !info.IsDir() {
+		t.Fatalf("the data is elsewhere: %v, %v", info, err)
 	}
-	second := start(t, dir)
-	if n := count(t, connect(t, second.AdminURL()), "select count(*) from kept"); n != 0 {
-		t.Errorf("%d rows, want the empty table", n)
+
+	must(t, os.Symlink(dir, link))
+	if n := count(t, connect(t, start(t, link).AdminURL()), "select count(*) from kept"); n != 1 {
+		t.Errorf("%d rows, want 1", n)
 	}
 }
 

@@ -42,9 +42,11 @@ func (s *Server) awaitEnd(ctx context.Context) bool {
 }
 
 // hasSocket is false after somebody has cleared the folder for temporary files.
-func (s *Server) hasSocket() bool {
-	sockets, _ := filepath.Glob(filepath.Join(s.socket, ".s.PGSQL.*[0-9]")) // the pattern is valid
-	return len(sockets) > 0
+func (s *Server) hasSocket() bool { return len(socketsIn(s.socket)) > 0 }
+
+func socketsIn(dir string) []string {
+	sockets, _ := filepath.Glob(filepath.Join(dir, ".s.PGSQL.*[0-9]")) // the pattern is valid
+	return sockets
 }
 
 // isStopping reads the server's state from the last line of its lock file.

@@ -20,7 +20,9 @@ import (
 const keepOld = 14 * 24 * time.Hour
 
 // next is where the data is rebuilt for this version. It has the cluster's place only when it is whole.
-func (h home) next() home { return home{dir: filepath.Join(h.dir, "next"), account: h.account} }
+func (h home) next() home {
+	return home{dir: filepath.Join(h.dir, "next"), account: h.account, handle: h.handle}
+}
 
 func (h home) old(major int) string { return h.cluster() + "-" + strconv.Itoa(major) }
 
@@ -168,10 +170,11 @@ func copyAll(ctx context.Context, from, to *Server) error {
 
 func copyDatabase(ctx context.Context, from, to *Server, database string) error {
 	file := filepath.Join(to.home.dir, "dump")
-	if err := to.run(ctx, "pg_dump", from, "--format=custom", "--compress=0", "--file="+file, "--dbname="+database); err != nil {
+	named := to.home.forProgram(file)
+	if err := to.run(ctx, "pg_dump", from, "--format=custom", "--compress=0", "--file="+named, "--dbname="+database); err != nil {
 		return err
 	}
-	if err := to.run(ctx, "pg_restore", to, "--create", "--exit-on-error", "--dbname=postgres", file); err != nil {
+	if err := to.run(ctx, "pg_restore", to, "--create", "--exit-on-error", "--dbname=postgres", named); err != nil {
 		return err
 	}
 	if err := os.Remove(file); err != nil {
@@ -195,9 +198,8 @@ func copyDatabase(ctx context.Context, from, to *Server, database string) error 
 // run runs a program of this server's version on the databases of at.
 func (s *Server) run(ctx context.Context, program string, at *Server, args ...string) error {
 	cmd := exec.CommandContext(ctx, filepath.Join(s.bin.dir, "bin", program), args...)
-	cmd.Dir = s.home.dir
-	cmd.Env = append(environment(), "PGHOST="+at.socket, "PGUSER="+superuser, "PGPASSWORD="+at.password)
-	cmd.SysProcAttr = processAttributes(s.home.account)
+	s.home.prepare(cmd)
+	cmd.Env = append(cmd.Env, "PGHOST="+at.socket, "PGUSER="+superuser, "PGPASSWORD="+at.password)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w\n%s", program, err, out)
 	}
