@@ -21,7 +21,8 @@ Without a command, it runs serve. A NOTE is a note's id, its address or its titl
 
 // New returns the tree.
 func New(env terminal.Env) *cobra.Command {
-	return command.Root("noteworks", about, slices.Concat(terminal.Commands(env), []*cobra.Command{server.Command(os.LookupEnv)}, cli.Commands())...)
+	serving := []*cobra.Command{server.Command(os.LookupEnv), server.RecoverCommand()}
+	return command.Root("noteworks", about, slices.Concat(terminal.Commands(env), serving, cli.Commands())...)
 }
 
 // Run runs the command in args, and returns the exit status.

@@ -42,6 +42,11 @@ type Options struct {
 	ACMEClient *http.Client
 	// Data is the directory that keeps everything; made if missing.
 	Data string
+	// Backups is the folder or s3:// URL for the daily archives. If it is empty, there are none, and no dump before an
+	// upgrade.
+	Backups string
+	// BackupTicks replaces the clock of the daily backup, which looks for work at each tick. Only tests set it.
+	BackupTicks <-chan time.Time
 	// Web is the built web app.
 	Web string
 	// Workspaces are applied at start; `default` always is.
@@ -106,6 +111,8 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 	languages := f.String("search-languages", setting("NOTEWORKS_SEARCH_LANGUAGES"), "up to three languages whose word forms the search finds, such as fr,en; without it en,de (NOTEWORKS_SEARCH_LANGUAGES)")
 	f.BoolVar(&o.Demo, "demo", false, "fill a new workspace with sample notes and a second account")
 	f.StringVar(&o.Data, "data", "data", "data directory")
+	backups := f.String("backups", setting("NOTEWORKS_BACKUPS"),
+		"folder or s3:// URL for the daily backups, or off; by default backups in the data directory (NOTEWORKS_BACKUPS)")
 	f.StringVar(&o.Web, "web", terminal.WebDir(), "directory of the built web app")
 	f.Func("workspace", "one more workspace, as `SLUG` or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {
 		slug, title, _ := strings.Cut(s, "=")
@@ -128,6 +135,9 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 		}
 		o.SearchLanguages = strings.Fields(strings.ToLower(strings.ReplaceAll(*languages, ",", " ")))
 		if o.SignUp, err = parseSignUp(*signUp); err != nil {
+			return o, err
+		}
+		if o.Backups, err = parseBackups(*backups, o.Data); err != nil {
 			return o, err
 		}
 		if o.ACMEBinding, err = parseBinding(*keyID, setting("NOTEWORKS_ACME_HMAC_KEY")); err != nil {

@@ -30,6 +30,7 @@ func TestOptionsThatCannotWorkAreRefusedWithTheirName(t *testing.T) {
 		"a workspace without slug":  {"--workspace =Sales", "slug"},
 		"an owner without address":  {"--owner Ann", "--owner"},
 		"an unknown way to join":    {"--sign-up friends", "--sign-up"},
+		"backups at a web address":  {"--backups https://example.org", "--backups"},
 		"a word":                    {"start", `"start"`},
 	} {
 		t.Run(name, func(t *testing.T) {

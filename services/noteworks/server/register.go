@@ -26,13 +26,14 @@ func (s *Server) applyWorkspaces(ctx context.Context) error {
 	url, token := s.UserRPC()
 	const timeout = 10 * time.Second // long enough for a busy laptop, because the call hashes a password
 	httpClient, options := rpc.NewClient(rpc.Config{URL: url, Token: config.Secret(token), Timeout: timeout}, tel)
-	workspaces := workspacev1connect.NewWorkspaceServiceClient(httpClient, url, options...)
+	s.workspaces = workspacev1connect.NewWorkspaceServiceClient(httpClient, url, options...)
 	flags := map[string]string{
 		"title": "--title", "policy.email_domains": "--sign-up", "policy.search_languages": "--search-languages",
 		"owner.email": "--owner", "owner.name": "--owner",
 	}
+	s.applied = nil // a recovery has applied them before
 	for _, w := range s.options.Workspaces {
-		done, err := s.apply(ctx, workspaces, w)
+		done, err := s.apply(ctx, s.workspaces, w)
 		if err != nil {
 			if refused := errs.As(err); flags[refused.Field] != "" && w.Slug == defaultSlug {
 				return fmt.Errorf("%s: %s", flags[refused.Field], refused.Detail)

@@ -15,6 +15,8 @@ import (
 	userserver "noteworks.dev/services/user/server"
 )
 
+const secretsFile = "secrets.json"
+
 // secrets are generated once and stored with the data.
 type secrets struct {
 	// Passwords of database roles and NATS users, and tokens of internal callers, by name.
@@ -55,30 +57,35 @@ func (s *secrets) register(slug string, o Options) {
 	s.Workspaces[slug] = r
 }
 
-// loadSecrets reads the file and adds missing entries: at the first start, and after an upgrade
-// that needs more of them.
-func loadSecrets(o Options) (*secrets, error) {
-	path := filepath.Join(o.Data, "secrets.json")
+// readSecrets returns no entries before the first start.
+func readSecrets(data string) (*secrets, error) {
+	path := filepath.Join(data, secretsFile)
 	s := &secrets{}
 	content, err := os.ReadFile(path)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-	case err != nil:
-		return nil, fmt.Errorf("read the secrets: %w", err)
-	default:
-		if err := json.Unmarshal(content, s); err != nil {
-			return nil, fmt.Errorf("%s is damaged: %w", path, err)
-		}
+	if errors.Is(err, fs.ErrNotExist) {
+		return s, nil
 	}
+	if err != nil {
+		return nil, fmt.Errorf("read the secrets: %w", err)
+	}
+	if err := json.Unmarshal(content, s); err != nil {
+		return nil, fmt.Errorf("%s is damaged: %w", path, err)
+	}
+	return s, nil
+}
+
+// save adds missing entries to the file: at the first start, and after an upgrade that needs more of them.
+func (s *secrets) save(o Options) error {
 	s.complete(o)
 	completed, err := json.MarshalIndent(s, "", "  ")
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if string(completed) == string(content) {
-		return s, nil
+	path := filepath.Join(o.Data, secretsFile)
+	if content, err := os.ReadFile(path); err == nil && string(content) == string(completed) {
+		return nil
 	}
-	return s, writePrivate(path, completed)
+	return writePrivate(path, completed)
 }
 
 func (s *secrets) complete(o Options) {
@@ -104,16 +111,4 @@ func (s *secrets) complete(o Options) {
 	for _, w := range o.Workspaces {
 		s.register(w.Slug, o)
 	}
-}
-
-// writePrivate replaces a file atomically.
-func writePrivate(path string, content []byte) error {
-	next := path + ".new"
-	if err := os.WriteFile(next, content, 0o600); err != nil {
-		return fmt.Errorf("write the secrets: %w", err)
-	}
-	if err := os.Rename(next, path); err != nil {
-		return fmt.Errorf("write the secrets: %w", err)
-	}
-	return nil
 }

@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	gatewayserver "noteworks.dev/services/gateway/server"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/disk"
@@ -40,6 +41,11 @@ type Server struct {
 	lookup   config.LookupFunc
 	progress io.Writer
 	logs     io.Writer
+
+	installation string    // its id
+	hadData      bool      // the data folder must have its databases
+	recovery     *recovery // nil unless this start recovers
+	workspaces   workspacev1connect.WorkspaceServiceClient
 
 	secrets   *secrets
 	applied   []applied // in the order of the options
@@ -98,13 +104,25 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 // Start returns when people can sign in. After a failure it stops the parts that had started.
 func (s *Server) Start(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		s.listen, s.claim, s.startPostgres, s.startNATS, s.startServices,
-		s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion, s.fillDemo,
+		s.listen, s.openData, s.startServices,
+		s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion, s.fillDemo, s.startBackups,
 	} {
 		if err := step(ctx); err != nil {
 			within, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
 			defer cancel()
 			return errors.Join(err, s.Stop(within))
+		}
+	}
+	return nil
+}
+
+// openData starts PostgreSQL and NATS. It writes to a used data folder only after it has found the databases there.
+func (s *Server) openData(ctx context.Context) error {
+	for _, step := range []func(context.Context) error{
+		s.claim, s.beginRecovery, s.startPostgres, s.completeFolder, s.dumpBeforeUpgrade, s.prepareDatabases, s.startNATS,
+	} {
+		if err := step(ctx); err != nil {
+			return explainPermission(s.options.Data, err)
 		}
 	}
 	return nil
@@ -162,10 +180,12 @@ func (s *Server) claim(context.Context) error {
 		return err
 	}
 	s.onStop("the lock", func(context.Context) error { return disk.Unlock(file) })
-	s.secrets, err = loadSecrets(s.options)
+	s.secrets, err = readSecrets(s.options.Data)
 	if err != nil {
 		return err
 	}
+	s.hadData = wasUsed(s.options.Data)
+	s.installation, _ = readInstallation(s.options.Data) // completeFolder creates it, or reports the error
 	tel, err := telemetry.New(context.Background(), "allinone", environment(nil, s.lookup), s.logs)
 	if err != nil {
 		return err
@@ -173,6 +193,15 @@ func (s *Server) claim(context.Context) error {
 	s.onStop("telemetry", tel.Shutdown)
 	s.log = tel.Log
 	return nil
+}
+
+// completeFolder writes what a new, copied or older data folder lacks.
+func (s *Server) completeFolder(context.Context) (err error) {
+	makePrivate(s.options.Data)
+	if s.installation, err = makeInstallation(s.options.Data); err != nil {
+		return err
+	}
+	return s.secrets.save(s.options)
 }
 
 func (s *Server) startServices(ctx context.Context) error {
@@ -188,6 +217,14 @@ func (s *Server) startServices(ctx context.Context) error {
 		return launch(ctx, e.service, e.settings)
 	}
 	for _, e := range environments(s.addresses, s.nats.Load().URL(), s.database, s.secrets, s.options.Web, s.door(), s.limits()) {
+		if e.service == "gateway" {
+			if err := s.finishRecovery(ctx); err != nil {
+				return err
+			}
+		}
+		if e.service == "note" {
+			e.settings["INSTALLATION_ID"] = s.installation
+		}
 		end, err := bounded(e)
 		if err != nil {
 			return fmt.Errorf("%s: %w", e.service, err)
@@ -205,10 +242,11 @@ func (s *Server) grantCommands(context.Context) error {
 		urls[w.Slug] = s.url(w.Slug)
 	}
 	return cli.Grant(s.options.Data, cli.Access{
-		Token:      s.secrets.Callers["admin"],
-		Services:   map[string]string{"user": "http://" + s.addresses.userRPC, "note": "http://" + s.addresses.noteRPC},
-		Operations: s.operations(),
-		Workspaces: urls,
+		Token:        s.secrets.Callers["admin"],
+		Installation: s.installation,
+		Services:     map[string]string{"user": "http://" + s.addresses.userRPC, "note": "http://" + s.addresses.noteRPC},
+		Operations:   s.operations(),
+		Workspaces:   urls,
 	})
 }
 
@@ -265,28 +303,6 @@ func (s *Server) LaunchInProcess(
 // InProcessConn connects a service of this process to the current embedded NATS server.
 func (s *Server) InProcessConn() (net.Conn, error) { return s.nats.Load().InProcessConn() }
 
-func (s *Server) startPostgres(ctx context.Context) error {
-	say(s.progress, "starting PostgreSQL")
-	pg, err := embeddedpg.Start(ctx, embeddedpg.Config{
-		DataDir: filepath.Join(s.options.Data, "postgres"), BinDir: program.Beside("postgres", ""), Log: s.log,
-	})
-	if err != nil {
-		return errors.Join(err, s.lastWriter())
-	}
-	s.onStop("PostgreSQL", pg.Stop)
-	s.postgres = pg
-	s.database = pg.URL
-	for role, password := range s.secrets.Database {
-		if err := pg.EnsureRole(ctx, role, password); err != nil {
-			return err
-		}
-	}
-	if err := pg.EnsureDatabase(ctx, "users", "user_owner", "user_app"); err != nil {
-		return err
-	}
-	return pg.EnsureDatabase(ctx, "notes", "note_owner", "note_app")
-}
-
 func (s *Server) startNATS(ctx context.Context) error {
 	say(s.progress, "starting NATS")
 	s.onStop("NATS", s.StopNATS)
@@ -294,7 +310,7 @@ func (s *Server) startNATS(ctx context.Context) error {
 }
 
 // NATSDir returns the directory of the embedded NATS server's streams.
-func (s *Server) NATSDir() string { return filepath.Join(s.options.Data, "nats") }
+func (s *Server) NATSDir() string { return filepath.Join(s.options.Data, natsDir) }
 
 // StartNATS starts the embedded NATS server. Start calls it; tests also stop and restart the server.
 func (s *Server) StartNATS(ctx context.Context) error {

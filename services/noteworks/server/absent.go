@@ -1,0 +1,98 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/retention"
+)
+
+// refuseAbsent returns the error for a used data folder without its database. It says how to get the notes back.
+func (s *Server) refuseAbsent(ctx context.Context, reason string) error {
+	data := s.path("")
+	lines := []string{
+		fmt.Sprintf("the data folder %s has been used, but its database is missing: %s. Nothing was changed.", data, reason),
+		"",
+		"If the database is elsewhere, such as on a disk that is not mounted, put it back and start again.",
+		"",
+	}
+	command := quoted(os.Args[0]) + " recover --data " + quoted(data)
+	var found, lacking []string
+	for _, slug := range s.knownSlugs() {
+		address, about := s.describeNewest(ctx, slug)
+		lines = append(lines, "The workspace "+slug+" "+about+".")
+		if address == "" {
+			lacking = append(lacking, slug+"=ARCHIVE.zip")
+		} else {
+			found = append(found, quoted(slug+"="+address))
+		}
+	}
+	if len(found) == 0 {
+		lines = append(lines, "", "If you have an archive elsewhere, name it in this command:", "",
+			"  "+command+" "+strings.Join(lacking, " "), "", "Or begin again without any notes:", "", "  "+command+" --empty")
+	} else {
+		lines = append(lines, "", "To get the notes back, without what was written since then:", "",
+			"  "+command+" "+strings.Join(found, " "))
+	}
+	if len(found) > 0 && len(lacking) > 0 {
+		lines = append(lines, "", "The other workspaces then begin empty, unless you add "+strings.Join(lacking, " ")+".")
+	}
+	return errors.New(strings.Join(append(lines, "", "Then start Noteworks as before."), "\n"))
+}
+
+// knownSlugs returns the workspaces that the data folder has had, as far as one can tell without its database.
+func (s *Server) knownSlugs() []string {
+	slugs := append(slices.Collect(maps.Keys(s.secrets.Workspaces)), defaultSlug)
+	for _, archive := range archivesIn(s.options.Data) {
+		slugs = append(slugs, path.Dir(archive))
+	}
+	slugs = slices.DeleteFunc(slugs, func(slug string) bool { return !slugPattern.MatchString(slug) })
+	return slices.Compact(slices.Sorted(slices.Values(slugs)))
+}
+
+// describeNewest returns the address of the archive to recover a workspace from, or "", and the end of a sentence.
+func (s *Server) describeNewest(ctx context.Context, slug string) (address, about string) {
+	const timeout = time.Minute // for a bucket
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	places := []cli.Nightly{s.nightly(s.path(backupsDir), slug)}
+	if s.options.Backups != "" {
+		places = append(places, s.nightly(s.options.Backups, slug))
+	}
+	address, newest, err := newestIn(ctx, places)
+	whose := ""
+	if address == "" && err == nil { // in a copy of the data folder, they all name the original
+		places[len(places)-1].Private = true
+		address, newest, err = newestIn(ctx, places)
+		whose = ", by another installation or before this folder was copied"
+	}
+	switch {
+	case err != nil:
+		return "", fmt.Sprintf("may have archives, but they cannot be listed (%v)", err)
+	case address == "":
+		return "", "has no archive in " + places[len(places)-1].Folder
+	}
+	const layout = "2006-01-02 15:04 MST"
+	return address, fmt.Sprintf("was last backed up at %s%s (notes: %d)", newest.Time.Format(layout), whose, newest.Notes)
+}
+
+func newestIn(ctx context.Context, places []cli.Nightly) (address string, newest retention.Archive, _ error) {
+	for _, place := range places {
+		a, found, err := place.Newest(ctx)
+		if err != nil {
+			return "", newest, err
+		}
+		if found && a.Time.After(newest.Time) {
+			address, newest = place.Address(a.Name), a
+		}
+	}
+	return address, newest, nil
+}
