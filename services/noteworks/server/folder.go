@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"noteworks.dev/services/internal/config"
 )
 
 // The folders in the data folder.
@@ -56,14 +58,14 @@ func explainPermission(data string, err error) error {
 }
 
 // outside returns a line for each part of the data that a copy of the data folder would lack.
-func (s *Server) outside() (lines []string) {
-	if database := s.postgres.DataDir(); !isWithin(s.options.Data, database) {
+func outside(data string, lookup config.LookupFunc) (lines []string) {
+	if link := absolute(filepath.Join(data, postgresDir)); !isWithin(data, link) {
 		lines = append(lines, fmt.Sprintf("A copy of the data folder has no notes, because %s is only a link to %s. "+
-			"To change that, stop Noteworks and replace the link with that folder.", s.path(postgresDir), database))
+			"To change that, stop Noteworks and replace the link with that folder.", link, withoutLinks(link)))
 	}
-	files, _ := s.lookup("FILES_URL")
+	files, _ := lookup("FILES_URL")
 	folder, isLocal := strings.CutPrefix(files, "file://")
-	if isSet(s.lookup, "FILES_URL") && (!isLocal || !isWithin(s.options.Data, folder)) {
+	if isSet(lookup, "FILES_URL") && (!isLocal || !isWithin(data, folder)) {
 		lines = append(lines, "A copy of the data folder has no attached files, because FILES_URL names another place.")
 	}
 	return lines

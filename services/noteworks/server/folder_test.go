@@ -51,6 +51,23 @@ func TestTheInstallationsIDStaysWithItsFolderAndACopyGetsAnother(t *testing.T) {
 	}
 }
 
+func TestTheStartSaysWhatIsOutsideTheDataFolder(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	shell(t, dir, "mkdir -p whole/postgres linked elsewhere; ln -s ../elsewhere linked/postgres; ln -s whole alias")
+	for _, c := range []struct{ data, files, want string }{
+		{"whole", "", ""},
+		{"alias", "file://" + dir + "/whole/files", ""},
+		{"linked", "", "has no notes"},
+		{"whole", "s3://bucket", "has no attached files"},
+	} {
+		lines := outside(filepath.Join(dir, c.data), config.Map(map[string]string{"FILES_URL": c.files}))
+		if said := strings.Join(lines, "\n"); !strings.Contains(said, c.want) || c.want == "" && said != "" {
+			t.Errorf("%+v: %q", c, said)
+		}
+	}
+}
+
 func TestARefusalToUseAFileSaysHowToOwnTheFolder(t *testing.T) {
 	t.Parallel()
 	err := explainPermission("/my data", &fs.PathError{Op: "open", Path: "/my data/lock", Err: fs.ErrPermission})

@@ -36,7 +36,7 @@ func (s *Server) welcome(out io.Writer) {
 	_, _ = fmt.Fprintf(out, "Metrics (/metrics) and health (/readyz) are at %s (user), %s (note) and %s (gateway).\n", ops["user"], ops["note"], ops["gateway"])
 	_, _ = fmt.Fprintf(out, "The owners' first passwords are kept in %s. Ctrl-C stops everything; the data stays in %s.\n",
 		filepath.Join(s.options.Data, secretsFile), s.options.Data)
-	for _, line := range append(s.outside(), s.aboutBackups()) {
+	for _, line := range append(outside(s.options.Data, s.lookup), s.aboutBackups()) {
 		say(out, line)
 	}
 }
