@@ -92,8 +92,8 @@ func TestTheNotesComeBackFromTheDailyBackupByTheMessageOfARefusedStart(t *testin
 	if archives := m.files("backups/*/*-nightly.zip"); len(archives) != 2 {
 		t.Fatalf("the archives of two workspaces are %v", archives)
 	}
-	requireSaid(m.world, m.command("archive", "verify", filepath.Join(m.data, m.files("backups/other/*.zip")[0]), "-o", "json"),
-		`"installation": "`)
+	other := filepath.Join(m.data, m.files("backups/other/*.zip")[0])
+	requireSaid(m.world, m.command("archive", "verify", other, "-o", "json"), `"installation": "`)
 	shell{world: m.world}.fails(1, "stop the Noteworks", "", "recover", "--empty", "--data", m.data)
 	m.stop()
 
@@ -194,7 +194,8 @@ func TestAnUpgradeDumpsOnceAndTheManualGoesBackToThatDump(t *testing.T) {
 		FindStringSubmatch(m.fileText("../../docs/operate/upgrade.md"))
 	m.sh(steps[1] + dumps[0])
 	m.must(m.restart())
-	if notes := m.shown(m.owner(), "/api/v1/notes"); !strings.Contains(notes, "Herons") || strings.Contains(notes, "Storks") {
+	notes := m.shown(m.owner(), "/api/v1/notes")
+	if !strings.Contains(notes, "Herons") || strings.Contains(notes, "Storks") {
 		t.Errorf("the notes are %s", notes)
 	}
 }

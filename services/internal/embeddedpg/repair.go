@@ -37,17 +37,25 @@ func (h home) repair() error {
 		return h.account.adopt(root, name)
 	})
 	for _, name := range emptyFolders() {
-		if err != nil {
-			break
-		}
-		if _, missing := root.Lstat(name); errors.Is(missing, fs.ErrNotExist) {
-			err = errors.Join(root.MkdirAll(name, 0o700), h.account.adopt(root, path.Dir(name)), h.account.adopt(root, name))
+		if err == nil {
+			err = h.account.ensureFolder(root, name)
 		}
 	}
 	if err != nil {
 		return fmt.Errorf("make %s usable for PostgreSQL: %w", h.cluster(), err)
 	}
 	return nil
+}
+
+// ensureFolder creates a folder that is at most two levels deep, unless it exists.
+func (a account) ensureFolder(root *os.Root, name string) error {
+	if _, err := root.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if err := root.MkdirAll(name, 0o700); err != nil {
+		return err
+	}
+	return errors.Join(a.adopt(root, path.Dir(name)), a.adopt(root, name))
 }
 
 // adopt makes a file or folder the account's own and private, unless it is already.

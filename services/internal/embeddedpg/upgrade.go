@@ -171,7 +171,8 @@ func copyAll(ctx context.Context, from, to *Server) error {
 func copyDatabase(ctx context.Context, from, to *Server, database string) error {
 	file := filepath.Join(to.home.dir, "dump")
 	named := to.home.forProgram(file)
-	if err := to.run(ctx, "pg_dump", from, "--format=custom", "--compress=0", "--file="+named, "--dbname="+database); err != nil {
+	err := to.run(ctx, "pg_dump", from, "--format=custom", "--compress=0", "--file="+named, "--dbname="+database)
+	if err != nil {
 		return err
 	}
 	if err := to.run(ctx, "pg_restore", to, "--create", "--exit-on-error", "--dbname=postgres", named); err != nil {

@@ -19,7 +19,7 @@ import (
 func (s *Server) refuseAbsent(ctx context.Context, reason string) error {
 	data := s.path("")
 	lines := []string{
-		fmt.Sprintf("the data folder %s has been used, but its database is missing: %s. Nothing was changed.", data, reason),
+		"the data folder " + data + " has been used, but its database is missing: " + reason + ". Nothing was changed.",
 		"",
 		"If the database is elsewhere, such as on a disk that is not mounted, put it back and start again.",
 		"",
@@ -37,13 +37,14 @@ func (s *Server) refuseAbsent(ctx context.Context, reason string) error {
 	}
 	if len(found) == 0 {
 		lines = append(lines, "", "If you have an archive elsewhere, name it in this command:", "",
-			"  "+command+" "+strings.Join(lacking, " "), "", "Or begin again without any notes:", "", "  "+command+" --empty")
+			"  "+command+" "+strings.Join(lacking, " "),
+			"", "Or begin again without any notes:", "", "  "+command+" --empty")
 	} else {
 		lines = append(lines, "", "To get the notes back, without what was written since then:", "",
 			"  "+command+" "+strings.Join(found, " "))
 	}
 	if len(found) > 0 && len(lacking) > 0 {
-		lines = append(lines, "", "The other workspaces then begin empty, unless you add "+strings.Join(lacking, " ")+".")
+		lines = append(lines, "", "The others then begin empty, unless you add "+strings.Join(lacking, " ")+".")
 	}
 	return errors.New(strings.Join(append(lines, "", "Then start Noteworks as before."), "\n"))
 }
@@ -80,8 +81,8 @@ func (s *Server) describeNewest(ctx context.Context, slug string) (address, abou
 	case address == "":
 		return "", "has no archive in " + places[len(places)-1].Folder
 	}
-	const layout = "2006-01-02 15:04 MST"
-	return address, fmt.Sprintf("was last backed up at %s%s (notes: %d)", newest.Time.Format(layout), whose, newest.Notes)
+	at := newest.Time.Format("2006-01-02 15:04 MST")
+	return address, fmt.Sprintf("was last backed up at %s%s (notes: %d)", at, whose, newest.Notes)
 }
 
 func newestIn(ctx context.Context, places []cli.Nightly) (address string, newest retention.Archive, _ error) {

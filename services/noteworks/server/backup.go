@@ -45,7 +45,7 @@ func parseBackups(value, data string) (string, error) {
 		return value, nil
 	}
 	if u, err := url.Parse(value); err != nil || !isBucket(value) || u.Host == "" || u.User != nil {
-		return "", errors.New("--backups: it should be a folder, a URL such as s3://BUCKET/PREFIX?region=eu-central-1 " +
+		return "", errors.New("--backups: it should be a folder, a URL such as s3://BUCKET/PREFIX " +
 			"without credentials, or off")
 	}
 	return value, nil
@@ -127,7 +127,8 @@ func (s *Server) backUp(ctx context.Context, slug string, now time.Time) time.Ti
 	}
 	if err := n.BackUp(within); err != nil {
 		if ctx.Err() == nil {
-			s.log.WarnContext(ctx, "the daily backup has failed; trying again in half an hour", "workspace", slug, "error", err)
+			s.log.WarnContext(ctx, "the daily backup has failed; trying again in half an hour",
+				"workspace", slug, "error", err)
 		}
 		return now.Add(backupRetry)
 	}

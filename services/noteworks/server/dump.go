@@ -38,7 +38,8 @@ func (s *Server) dumpBeforeUpgrade(ctx context.Context) error {
 	path := filepath.Join(s.path(dumpsDir), name)
 	err = writeDump(path, size, free, func(to io.Writer) error { return s.postgres.Dump(ctx, to, postgresDir) })
 	if errors.Is(err, errNoRoomForDump) {
-		say(s.progress, fmt.Sprintf("skipped the dump: %v (it may need %d MiB, and %d MiB are free)", err, size>>20, free>>20))
+		const skipped = "skipped the dump: %v (it may need %d MiB, and %d MiB are free)"
+		say(s.progress, fmt.Sprintf(skipped, err, size>>20, free>>20))
 		return nil
 	}
 	if err != nil {
@@ -56,7 +57,8 @@ func writeDump(path string, size, free int64, fill func(io.Writer) error) error 
 	earlier, _ := fs.Glob(os.DirFS(dir), pattern) // the pattern is valid, and the oldest comes first
 	expired := earlier[:max(0, len(earlier)-(retention.NightlyKeep-1))]
 	data := filepath.Dir(dir)
-	own, replaced := sizeOf(dir, earlier)+sizeOf(filepath.Join(data, backupsDir), archivesIn(data)), sizeOf(dir, expired)
+	own := sizeOf(dir, earlier) + sizeOf(filepath.Join(data, backupsDir), archivesIn(data))
+	replaced := sizeOf(dir, expired)
 	if !retention.Fits(own-replaced, size, free+replaced) || !retention.Fits(0, size, free) {
 		return errNoRoomForDump
 	}

@@ -95,7 +95,10 @@ func TestEachWorkspaceIsBackedUpIntoItsOwnFolderUnlessThatIsOff(t *testing.T) {
 		o, err := options()
 		must(t, err)
 		n := (&Server{options: o}).nightly(o.Backups, "team")
-		if (o.Backups == "") != (want.folder == "") || o.Backups != "" && (n.Folder != want.folder || n.Private != want.private) {
+		if o.Backups == "" {
+			n.Folder = ""
+		}
+		if n.Folder != want.folder || n.Private != want.private {
 			t.Errorf("%q: %q, %+v", value, o.Backups, n)
 		}
 	}

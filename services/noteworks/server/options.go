@@ -112,7 +112,7 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 	f.BoolVar(&o.Demo, "demo", false, "fill a new workspace with sample notes and a second account")
 	f.StringVar(&o.Data, "data", "data", "data directory")
 	backups := f.String("backups", setting("NOTEWORKS_BACKUPS"),
-		"folder or s3:// URL for the daily backups, or off; by default backups in the data directory (NOTEWORKS_BACKUPS)")
+		"folder or s3:// URL for the daily backups, or off; by default in the data directory (NOTEWORKS_BACKUPS)")
 	f.StringVar(&o.Web, "web", terminal.WebDir(), "directory of the built web app")
 	f.Func("workspace", "one more workspace, as `SLUG` or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {
 		slug, title, _ := strings.Cut(s, "=")

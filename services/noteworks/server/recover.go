@@ -58,7 +58,8 @@ func RecoverCommand() *cobra.Command {
 		for _, slug := range r.slugs() {
 			say(out, "It restores the workspace "+slug+" from "+r.Archives[slug]+".")
 		}
-		say(out, "A workspace without an archive begins empty. To cancel, delete "+filepath.Join(*data, recoveryFile)+".")
+		say(out, "A workspace without an archive begins empty.")
+		say(out, "To cancel, delete "+filepath.Join(*data, recoveryFile)+".")
 		return nil
 	}
 	return c

@@ -17,7 +17,8 @@ func (s *session) pull() *cobra.Command {
 	var below string
 	c := &cobra.Command{
 		Use: "pull FOLDER", Short: "download notes into a folder of Markdown, for Git or grep", Args: cobra.ExactArgs(1),
-		Long: "Bring a folder of Markdown up to date with your notes and their files. It replaces and deletes only files that it wrote itself. " +
+		Long: "Bring a folder of Markdown up to date with your notes and their files. " +
+			"It replaces and deletes only files that it wrote itself. " +
 			"If you have changed one, it moves to " + asideDir + " in the folder. Nothing goes back to the workspace.",
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
