@@ -42,6 +42,9 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 		{Is: pgtest.Moved, Why: "the time when the workspace was created", Columns: columns{
 			"workspaces": "created_at",
 		}},
+		{Is: pgtest.Moved, Why: "the time and outcome of the last backup", Columns: columns{
+			"workspaces": "backed_up_at backup_failure backup_expected_at",
+		}},
 
 		{Is: pgtest.Derived, Why: "a restore sets the target's address", Columns: columns{"people": "mail_origin"}},
 		{Is: pgtest.Derived, Why: "from the target's NoteWorkspace or flags", Columns: columns{
