@@ -259,7 +259,9 @@ CREATE TABLE public.notes (
     trashed_with uuid,
     co_authors uuid[],
     credit jsonb,
-    kept_until timestamp with time zone
+    kept_until timestamp with time zone,
+    typed_inserted smallint DEFAULT 200 NOT NULL,
+    typed_deleted smallint DEFAULT 200 NOT NULL
 );
 ALTER TABLE ONLY public.notes ALTER COLUMN body SET COMPRESSION lz4;
 

@@ -121,3 +121,32 @@ func BenchmarkDiskOfANote(b *testing.B) {
 	})
 	reportBytes(b, grown, noteCount)
 }
+
+// BenchmarkDiskOfTyping types notes of 6 kB word by word without a pause, and deletes every tenth word again. It
+// reports the revisions that this adds to each note, and their bytes.
+func BenchmarkDiskOfTyping(b *testing.B) {
+	const noteCount, correctedEvery = 10, 10
+	w := startWorld(b)
+	ann := w.person("Ann")
+	grown := w.grownBy(map[string]string{"B-revisions": "note_revisions"}, func() {
+		for _, text := range manualPages(b)[:noteCount] {
+			ann.renews()
+			n, length := ann.writes("Plan", ""), 0
+			replaceEnd := func(deleted int, inserted string) {
+				change := edit.Replace(length, length-deleted, length, inserted)
+				ann.types(n, n.Version, change, newID()).Want(http.StatusOK)
+				n.Version, length = n.Version+1, change.NewLen()
+			}
+			for i, word := range strings.SplitAfter(text, " ") {
+				replaceEnd(0, word)
+				if i%correctedEvery == correctedEvery-1 {
+					replaceEnd(edit.Length(word), "")
+					replaceEnd(0, word)
+				}
+			}
+			w.spans.Reset()
+		}
+	})
+	grown["revisions"] = float64(w.db.Count(b, "select count(*) from note_revisions where version > 1"))
+	reportBytes(b, grown, noteCount)
+}

@@ -53,6 +53,9 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"note_files":  "used_at",
 			"notes":       "kept_until",
 		}},
+		{Is: pgtest.Derived, Why: "their defaults are the maximum, so the next edit keeps a revision", Columns: columns{
+			"notes": "typed_inserted typed_deleted",
+		}},
 		{Is: pgtest.Derived, Why: "all notes are indexed again", Jobs: "reindex-3", Columns: columns{
 			"note_search":       "note_id version title doc at frame",
 			"note_search_queue": "note_id id bulk person_id due_at failures traceparent",

@@ -10,6 +10,8 @@ func losesLittle(earlier, later string) bool {
 	return lostBytes(earlier, later) <= min(maxLostBytes, len(earlier)/10)
 }
 
+func losesNothing(earlier, later string) bool { return lostBytes(earlier, later) == 0 }
+
 // lostBytes returns how much of a text may be missing in a later one: all from the first to the last
 // difference, unless the later text has that in one piece. Moved text counts as lost, because the same
 // words in another order can say something else.

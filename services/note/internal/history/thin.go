@@ -55,7 +55,8 @@ type revisionKey struct {
 // with several authors, or the last one with its title, which links may have as their words.
 //
 // Nor does it delete a revision whose previous version is missing, because it may have that version's text.
-// So small losses do not add up, in one run or in several.
+// If the next version is missing, text may have vanished there already, so the next revision must have all of
+// its text. So small losses do not add up, in one run or in several, nor with those of typing.
 func (s History) Thin(ctx context.Context, in note.WorkspaceID) error {
 	now := s.DB.Now()
 	last := revisionKey{note: postgres.BeforeAllIDs, createdAt: now.Add(-thinAfter).Truncate(seriesLength)}
@@ -108,8 +109,13 @@ func thin(tx *gorm.DB, r revisionKey) (keptBytes int, err error) {
 	if len(pair) < 2 || pair[0].Version != r.version {
 		return 0, nil // deleted meanwhile
 	}
-	if !losesLittle(pair[0].Body, pair[1].Body) {
-		return len(pair[0].Body) + len(pair[1].Body), nil
+	earlier, later := pair[0], pair[1]
+	isReplaced := losesNothing
+	if later.Version == earlier.Version+1 {
+		isReplaced = losesLittle
+	}
+	if !isReplaced(earlier.Body, later.Body) {
+		return len(earlier.Body) + len(later.Body), nil
 	}
 	return 0, tx.Where("note_id = ? and version = ?", r.note, r.version).Delete(&revisionText{}).Error
 }

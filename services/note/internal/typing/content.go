@@ -24,6 +24,8 @@ type edited struct {
 	step, timed bool
 	// typingSince is null if this version is a revision of its own.
 	typingSince *time.Time
+	// counts are those of this version alone.
+	counts counts
 }
 
 const (
@@ -33,7 +35,8 @@ const (
 )
 
 // edited returns the note after a change, and decides whether the text before becomes a revision: always
-// if one of the two versions was not typed, and otherwise at steps that a person would recognise.
+// if one of the two versions was not typed, and otherwise at steps that a person would recognise, and
+// before more text could vanish. The edits of one version cannot delete each other's text, so they count together.
 func (l *locked) edited(happened change.Changed, trace string) edited {
 	e := edited{access: &l.Access, happened: happened, trace: trace, typedAt: cmp.Or(l.typedAt, l.UpdatedAt)}
 	if !happened.Typed {
@@ -42,6 +45,8 @@ func (l *locked) edited(happened change.Changed, trace string) edited {
 	}
 	since, now := l.typingSince, l.UpdatedAt
 	e.step = since.IsZero() || happened.Cleared || l.before.by != l.UpdatedBy && now.Sub(since) >= minTyping
+	e.counts = countsOf(happened.Edits)
+	e.step = e.step || l.counts.plus(e.counts).needRevision()
 	// history.Text applies edits to the last revision. Those before a long pause may be deleted.
 	e.step = e.step || now.Sub(l.before.at) >= history.KeepEdits
 	e.timed = !e.step && (now.Sub(l.before.at) >= typingPause || now.Sub(since) >= maxTyping)
@@ -53,31 +58,37 @@ func (l *locked) edited(happened change.Changed, trace string) edited {
 }
 
 // A null keeps the current value, so that an unchanged body is not sent. All parts of the
-// statement see the notes as they were before it. The authors of the text before stay, unless it becomes a
-// revision here or by keepTimed.
+// statement see the notes as they were before it. The authors and the counts of the text before stay, unless it
+// becomes a revision here or by keepTimed.
 const (
 	// The first two are optional parts of updateContents. PostgreSQL prepares a part even if it changes no row.
 	withRevisions = `r as (` + history.KeepRevision + `
 	from notes n where own(n.workspace_id) and n.id = any($9::uuid[])
 	on conflict do nothing
 ), `
-	withUsage = `u as (` + usage.Insert + ` values ($11, $15, $16, $17) ` + usage.OnConflictAdd + `), `
+	withUsage = `u as (` + usage.Insert + ` values ($11, $18, $19, $20) ` + usage.OnConflictAdd + `), `
 
 	updateContents = `e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
 	select $11, unnest($1::uuid[]), unnest($5::int[]), unnest($8::text[]), unnest($14::timestamptz[])
 )
-update notes n set (title, body, tags, version, updated_at, updated_by, typing_since, trace_id, co_authors) = (
+update notes n set (
+	title, body, tags, version, updated_at, updated_by, typing_since, trace_id, co_authors,
+	typed_inserted, typed_deleted
+) = (
 	select coalesce(($2::text[])[i], n.title), coalesce(($3::text[])[i], n.body), coalesce(($4::text[])[i]::jsonb, n.tags),
 		$5[i], ($6::timestamptz[])[i], ($7::uuid[])[i], ($10::timestamptz[])[i],
 		nullif(($12::text[])[i], '')::uuid,
-		(select array_agg(distinct a) from unnest(($13::text[])[i]::uuid[] || case
-			when n.id = any($9::uuid[]) then null
-			when $10[i] <> n.typing_since and exists (select from note_revisions r
-				where own(r.workspace_id) and r.note_id = n.id and r.version = n.version) then null
-			else n.co_authors || n.updated_by
-		end) a where a <> $7[i])
-	from array_position($1, n.id) i
+		(select array_agg(distinct a) from unnest(($13::text[])[i]::uuid[] ||
+			case when not before.is_kept then n.co_authors || n.updated_by end) a where a <> $7[i]),
+		least(($15::int[])[i] + case when before.is_kept then 0 else n.typed_inserted end, $17),
+		least(($16::int[])[i] + case when before.is_kept then 0 else n.typed_deleted end, $17)
+	from array_position($1, n.id) i, lateral (select case
+		when n.id = any($9::uuid[]) then true
+		when ($10::timestamptz[])[i] <> n.typing_since then exists (select from note_revisions r
+			where own(r.workspace_id) and r.note_id = n.id and r.version = n.version)
+		else false
+	end as is_kept offset 0) before
 ) where own(n.workspace_id) and n.id = any($1)`
 
 	// keepTimed keeps one revision an hour if the last eight are the same author's, from the last twelve
@@ -104,6 +115,7 @@ func (p *plan) keepChanges(more note.Usage) (all []postgres.Statement) {
 		at, typedAt            []time.Time
 		steps                  []string // notes whose text before is a revision
 		typing                 []*time.Time
+		inserted, deleted      []int
 	)
 	for _, c := range p.changes {
 		ids, traces = append(ids, string(c.access.ID)), append(traces, c.trace)
@@ -113,6 +125,7 @@ func (p *plan) keepChanges(more note.Usage) (all []postgres.Statement) {
 		edits, typing = append(edits, editsText(c.happened.Edits)), append(typing, c.typingSince)
 		authors = append(authors, authorsText(c.happened.Edits))
 		typedAt = append(typedAt, c.typedAt)
+		inserted, deleted = append(inserted, c.counts.inserted), append(deleted, c.counts.deleted)
 		if c.step {
 			steps = append(steps, string(c.access.ID))
 		}
@@ -123,6 +136,7 @@ func (p *plan) keepChanges(more note.Usage) (all []postgres.Statement) {
 	parts := "with "
 	args := []any{
 		ids, titles, bodies, tags, versions, at, by, edits, steps, typing, p.workspace, traces, authors, typedAt,
+		inserted, deleted, maxVanished,
 	}
 	if len(steps) > 0 {
 		parts += withRevisions

@@ -49,7 +49,7 @@ func lockNotes(condition, skip string) string {
 	return `-- LOCK notes
 select i.at, ` + usage.RemainingBytes + `, l.*
 from unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, at), lateral (
-	select n.typing_since, ` + access.NoteColumns("n.body") + ` from notes n
+	select n.typing_since, n.typed_inserted, n.typed_deleted, ` + access.NoteColumns("n.body") + ` from notes n
 	where own(n.workspace_id) and n.id = i.id and ` + condition + ` for update of n ` + skip + `
 ) l`
 }
@@ -120,7 +120,8 @@ func (notes existingNotes) scanLocked(rows pgx.Rows, room *int) error {
 			typing sql.NullTime
 		)
 		got := &locked{roles: map[note.PersonID]note.Role{}}
-		fields := append([]any{&at, &got.remaining.Bytes, &typing}, access.NoteFields(&got.Note)...)
+		fields := append([]any{&at, &got.remaining.Bytes, &typing, &got.counts.inserted, &got.counts.deleted},
+			access.NoteFields(&got.Note)...)
 		if err := rows.Scan(fields...); err != nil {
 			return err
 		}

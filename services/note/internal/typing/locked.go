@@ -31,6 +31,8 @@ type locked struct {
 	place access.Place
 	// typingSince is when people began to type the present text; zero if they do not.
 	typingSince time.Time
+	// counts are those since the last revision. They mean nothing without typingSince.
+	counts counts
 	// typedAt is when the oldest edit of the change was typed; zero if it is as old as its version.
 	typedAt time.Time
 }
