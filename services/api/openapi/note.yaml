@@ -137,6 +137,7 @@ paths:
     delete:
       operationId: deleteNote
       summary: Put a note and all below it into the trash (editor; at the top, owner), or delete a trashed one for good (owner)
+      description: If the caller cannot see one of the notes below, the response is 403 `hidden-notes-below`.
       parameters:
         - name: permanently
           in: query

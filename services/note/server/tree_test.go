@@ -222,6 +222,35 @@ func TestTheTrashShowsWhereANoteWasAndWhatWentWithIt(t *testing.T) {
 	ben.do("GET", notes+"?view=trash&parent="+party.Id, nil).Problem(http.StatusNotFound, "not-found")
 }
 
+func TestOnlyTheOwnerTrashesABranchWithANoteThatAnEditorCannotSee(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, ben, cara := w.person("Ann"), w.person("Ben"), w.person("Cara")
+	below := func(p *person, parent string) string {
+		created := p.do("POST", notes, map[string]any{"parentId": parent, "title": "Salaries"})
+		return read[struct{ ID string }](created.Want(http.StatusCreated)).ID
+	}
+	top := ann.writes("Team", "").Id
+	ann.shares(top, ben, "editor")
+	ann.shares(top, cara, "editor")
+	page := below(ann, top)
+	hidden := below(ben, below(ben, page))
+	ben.do("PUT", notes+"/"+hidden+"/restricted", nil).Want(http.StatusNoContent)
+
+	refusal := cara.do("DELETE", notes+"/"+page, nil)
+	refusal.Problem(http.StatusForbidden, "hidden-notes-below")
+	said := fmt.Sprint(read[map[string]any](refusal))
+	if !strings.Contains(said, "Ask Ann") || strings.Contains(said, "Salaries") || strings.Contains(said, hidden) {
+		t.Errorf("the refusal is %s", said)
+	}
+	for _, seesAll := range []*person{ann, ben} {
+		seesAll.do("DELETE", notes+"/"+page, nil).Want(http.StatusNoContent)
+		seesAll.do("POST", notes+"/"+page+"/restore", nil).Want(http.StatusOK)
+	}
+	ben.do("DELETE", notes+"/"+hidden, nil).Want(http.StatusNoContent)
+	cara.do("DELETE", notes+"/"+page, nil).Want(http.StatusNoContent) // it takes nothing hidden along
+}
+
 func TestADeletedPersonsTreesGoToTheirSuccessor(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -31,9 +32,13 @@ type Trash struct {
 }
 
 // Put moves a note to the trash. The notes below that are there already stay entries of their own.
+// The actor must see all others.
 func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.Base) error {
 	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToTrash, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if err := base.Check(n); err != nil {
+			return nil, err
+		}
+		if err := requireSeesAll(tx, n, b.Branch); err != nil {
 			return nil, err
 		}
 		if err := follow.Trashing(tx, actor, b.IDs(), t.DB.Now()); err != nil {
@@ -49,6 +54,27 @@ func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.
 		return change.Trashed{}, save(tx, actor, n, -1-below.RowsAffected)
 	})
 	return err
+}
+
+// requireSeesAll refuses a branch with a note that the viewer cannot see, unless that is in the trash already.
+// The owner sees all. Only a restricted note can hide from somebody who sees the one above it.
+func requireSeesAll(tx *gorm.DB, n *note.Access, b *access.Branch) error {
+	restricted := slices.DeleteFunc(slices.Clone(b.Places[1:]), func(p access.Place) bool { return !p.Restricted })
+	if len(restricted) == 0 {
+		return nil
+	}
+	hidden := postgres.Notes(tx, access.IDs(restricted)).Where("trashed_at is null").
+		Where(access.Role("notes.id", "?::uuid")+" = 0", n.Viewer)
+	hasHidden, err := postgres.Exists(hidden)
+	if err != nil {
+		return fmt.Errorf("look for hidden notes below %s: %w", n.ID, err)
+	}
+	if !hasHidden {
+		return nil
+	}
+	return errs.Forbidden("hidden-notes-below",
+		"There are notes below this one that you cannot see. Ask %s to move it to the trash.",
+		cmp.Or(n.OwnerName, "its owner"))
 }
 
 // Restore moves a note out of the trash with those that went there with it, if the workspace has room for them.

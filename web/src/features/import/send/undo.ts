@@ -7,7 +7,7 @@ const workers = 4
 
 /**
  * Moves the notes that an import has created to the trash. A note would take along those below it, so it stays if
- * one of them is not from the import. Returns how many stay.
+ * one of them is not from the import, also if the person cannot see that one. Returns how many stay.
  */
 export async function undo(
   send: Send,
@@ -23,15 +23,20 @@ export async function undo(
   }
   const tops = [...going].filter((id) => !going.has(notes.get(id)!.parentId ?? ''))
   const left = tops.values()
+  const refused = new Set<string>()
   let done = 0
   async function work(): Promise<void> {
     for (const id of left) {
-      await send(`/api/v1/notes/${id}`, { method: 'DELETE' }).catch(unlessGone)
+      await send(`/api/v1/notes/${id}`, { method: 'DELETE' }).catch((err: unknown) => {
+        if (err instanceof ApiError && err.code === 'hidden-notes-below') refused.add(id)
+        else unlessGone(err)
+      })
       progress(++done / tops.length)
     }
   }
   await Promise.all(Array.from({ length: workers }, work))
-  return present - going.size
+  const stays = (id = ''): boolean => refused.has(id) || (going.has(id) && stays(notes.get(id)!.parentId))
+  return present - [...going].filter((id) => !stays(id)).length
 }
 
 function unlessGone(err: unknown): void {
