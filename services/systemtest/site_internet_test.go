@@ -127,8 +127,7 @@ func TestAdministratorsListAndEndAllSitesWithoutSeeingTheirNotes(t *testing.T) {
 
 	a.tell(a.ann, http.MethodDelete, "/api/v1/sites/bobs", nil)
 	requireSaid(a.world, a.fetch("/s/bobs/"), "404 Not Found")
-	a.tell(a.ann, http.MethodDelete, userAt(bob), nil)
-	requireSaid(a.world, a.shown(a.ann, "/api/v1/audit?action=link.ended"), `"site":"bobs"`, `"site":"last"`)
+	requireSaid(a.world, a.shown(a.ann, "/api/v1/audit?action=link.ended"), `"site":"bobs"`)
 }
 
 func TestANoteHasItsAddressInTheSitesAboveItAndTheirNamesEndWithThem(t *testing.T) {

@@ -161,7 +161,7 @@ func TestVisitorsFindOnlyWhatIsPublished(t *testing.T) {
 	}
 }
 
-func TestASiteNeedsAnAdministratorAndEndsWithThemUnlessAnotherTakesItOver(t *testing.T) {
+func TestASiteNeedsAnAdministratorAndIsPausedWithThemUnlessAnotherTakesItOver(t *testing.T) {
 	t.Parallel()
 	a := newAuthor(t)
 	top, bob := a.writes("", "Handbook", ""), a.signUp("Bob")
@@ -175,7 +175,7 @@ func TestASiteNeedsAnAdministratorAndEndsWithThemUnlessAnotherTakesItOver(t *tes
 		a.refused(bob, "invalid-site", http.MethodPost, links, draft)
 	}
 	a.tell(bob, http.MethodPost, links, siteNamed("kept"))
-	a.tell(bob, http.MethodPost, links, siteNamed("ended"))
+	a.tell(bob, http.MethodPost, links, siteNamed("paused"))
 	other := noteAt(a.writes("", "Other", ""), "/links")
 	a.refused(bob, "not-found", http.MethodPost, other, siteNamed("other"))
 	a.refused(a.ann, "site-name-taken", http.MethodPost, other, siteNamed("kept"))
@@ -185,9 +185,13 @@ func TestASiteNeedsAnAdministratorAndEndsWithThemUnlessAnotherTakesItOver(t *tes
 
 	requireSaid(a.world, a.fetch("/s/kept/"), "301 Moved")
 	requireSaid(a.world, a.fetch("/s/kept/"+site.Page("Handbook", top)), "200 OK")
-	requireSaid(a.world, a.fetch("/s/ended/"), "404 Not Found")
-	requireSaid(a.world, a.shown(a.ann, links), a.url()+"/s/kept/")
-	requireSaid(a.world, a.shown(a.ann, "/api/v1/audit?action=link.ended"), `"site":"kept"`, `"site":"ended"`)
+	requireSaid(a.world, a.fetch("/s/paused/"), "404 Not Found")
+	requireSaid(a.world, a.shown(a.ann, links), a.url()+"/s/kept/", `"paused":true`)
+	if listed := a.fetch("/api/v1/links/sites"); strings.Contains(listed, "paused") {
+		t.Errorf("visitors learn of the paused site: %s", listed)
+	}
+	requireSaid(a.world, a.shown(a.ann, "/api/v1/audit?action=link.ended"), `"site":"kept"`)
 	servicetest.Eventually(t, "the visit", func() bool { return strings.Contains(a.shown(a.ann, links), `"visits":1`) })
-	a.makes(links, siteNamed("ended"))
+	a.tell(a.ann, http.MethodPost, userAt(bob)+"/reactivate", nil)
+	requireSaid(a.world, a.fetch("/s/paused/"), "301 Moved")
 }

@@ -407,7 +407,7 @@ CREATE TABLE public.links (
     workspace_id uuid NOT NULL,
     id uuid NOT NULL,
     note_id uuid NOT NULL,
-    person_id uuid NOT NULL,
+    person_id uuid,
     hash bytea NOT NULL,
     password text NOT NULL,
     preview boolean NOT NULL,
@@ -417,7 +417,8 @@ CREATE TABLE public.links (
     visited_at timestamp with time zone,
     role text DEFAULT 'viewer'::text NOT NULL,
     below boolean DEFAULT false NOT NULL,
-    site text DEFAULT ''::text NOT NULL
+    site text DEFAULT ''::text NOT NULL,
+    CONSTRAINT links_creator CHECK (((person_id IS NOT NULL) OR (site <> ''::text)))
 );
 
 ALTER TABLE ONLY public.links FORCE ROW LEVEL SECURITY;

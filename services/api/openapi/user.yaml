@@ -509,11 +509,22 @@ paths:
         - name: successor
           in: query
           description: >-
-            The id of the member who gets the notes that the person shared. The person is deactivated and keeps their name.
+            The id of the member who gets the notes that the person shared, and the pages of their sites.
+            The person is deactivated and keeps their name.
             Their private notes are sealed for 30 days, and then deleted.
           schema: { type: string, maxLength: 36 }
       responses:
         "204": { description: The person is out. Their notes follow within seconds. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/users/{userId}/links:
+    parameters: [{ $ref: "#/components/parameters/UserId" }]
+    get:
+      operationId: getUserLinks
+      summary: What a person has made public (owner, administrator)
+      responses:
+        "200":
+          description: It says nothing of the notes, which may be private.
+          content: { application/json: { schema: { $ref: "#/components/schemas/UserLinks" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/users/{userId}/hand-over:
     parameters: [{ $ref: "#/components/parameters/UserId" }]
@@ -674,7 +685,7 @@ paths:
     get:
       operationId: listAllSites
       summary: All sites of the workspace, also those that show nothing now (owner, administrator)
-      description: It says nothing of their notes, which may be private.
+      description: It says nothing of the notes that the caller may not share, which may be private.
       responses:
         "200":
           description: By name.
@@ -1393,7 +1404,7 @@ components:
         below: { type: boolean, description: It also shows the notes below. }
         visits: { type: integer, format: int64, description: How often the note was opened. It is some seconds late. }
         visitedAt: { type: string, format: date-time, description: The last time. }
-        paused: { type: boolean, description: "The link shows nothing, because the person who created it can no longer share the note." }
+        paused: { type: boolean, description: "The link shows nothing, because its creator is deactivated, or can no longer share the note." }
         site: { $ref: "#/components/schemas/Site" }
     Site:
       description: A link with a name. Its secret is `site.` and that name.
@@ -1411,7 +1422,18 @@ components:
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
         createdAt: { type: string, format: date-time }
         visits: { type: integer, format: int64 }
-        paused: { type: boolean, description: "It shows nothing, because its note is in the trash, or its creator can no longer share it." }
+        paused:
+          description: >-
+            It shows nothing, because its note is in the trash, or its creator is deactivated or can no longer share
+            it. If the creator was deleted, or their account was reclaimed, `createdBy` has an empty id and name.
+          type: boolean
+        noteId: { type: string, description: "Present if the caller may share the note, and so can take the site over." }
+    UserLinks:
+      type: object
+      required: [links, sites]
+      properties:
+        links: { type: integer, description: "How many public links end with the person. Expired ones do not count." }
+        sites: { type: array, items: { type: string }, description: The names of the sites that are then paused. }
     ManagedSiteList:
       type: object
       required: [items]

@@ -36,6 +36,15 @@ func SeenByOthers(id string) string {
 		and (select who.active from people who where own(who.workspace_id) and who.id = reader.id))`
 }
 
+// IsPage returns the condition that a note is a page of a site at one of the tops, which is an array of ids. It does
+// not matter whether that site is paused.
+func IsPage(id, tops string) string {
+	return `(cardinality(` + tops + `) > 0
+	and exists (select from (` + Sources(id) + `) source where source.note_id = any(` + tops + `))
+	and exists (select from notes page
+		where own(page.workspace_id) and page.id = ` + id + ` and page.trashed_at is null))`
+}
+
 func scopeOf(id string) string {
 	return `(select place.scope_id from places place where own(place.workspace_id) and place.note_id = ` + id + `)`
 }

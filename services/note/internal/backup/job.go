@@ -113,6 +113,9 @@ func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 		return handOver, cmp.Or(err, uuid.Validate(string(handOver.Person)))
 	case leave.Kind():
 		err := args(&leave)
+		for _, site := range leave.Sites {
+			err = cmp.Or(err, uuid.Validate(string(site)))
+		}
 		return leave, cmp.Or(err, uuid.Validate(string(leave.Person)), uuid.Validate(string(leave.Successor)))
 	case pending.Kind():
 		err := args(&pending)

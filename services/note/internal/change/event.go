@@ -90,7 +90,11 @@ type SharedWithGroup struct {
 type OwnershipTransferred struct{ At time.Time }
 
 // OwnerRemoved means that the viewer was deleted or has left. If they owned the note, To owns it now.
-type OwnerRemoved struct{ To note.PersonID }
+type OwnerRemoved struct {
+	To note.PersonID
+	// NotifyAt is zero if To is not notified.
+	NotifyAt time.Time
+}
 
 // AccessRequested means that the viewer has no role, and asks for one.
 type AccessRequested struct{ At time.Time }
@@ -190,6 +194,9 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happ
 		o.events = to(holders.With(n.Viewer), roleMessage(n, n.Viewer, note.RoleNone))
 		if f.To != "" {
 			o.events[0].message = &notev1.NoteOwnerChanged{NoteId: id, Version: version, ActorId: actor, OwnerId: string(f.To)}
+		}
+		if !f.NotifyAt.IsZero() {
+			o.notices = notice(n, f.NotifyAt, notification.KindShare, only(f.To))
 		}
 	case AccessRequested:
 		editors := holders.Between(note.RoleEditor, note.RoleOwner)

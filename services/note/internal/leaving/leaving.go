@@ -1,5 +1,5 @@
 // Package leaving deals with the notes of a person who has left. Those that another active
-// person sees go to a successor. The private ones wait,
+// person sees go to a successor, and so do the pages of sites. The private ones wait,
 // also if they are in the middle of a shared tree, and nobody gets them by accident.
 package leaving
 
@@ -26,6 +26,8 @@ type Leave struct {
 	Successor note.PersonID `json:"successor"`
 	// Private says what happens to the private notes: HandOver, Delete, or else nothing.
 	Private string `json:"private"`
+	// Sites has the top notes of the sites that wait for a new publisher.
+	Sites []note.ID `json:"sites,omitempty"`
 }
 
 // What can happen to private notes, in the words of the event UserDeparted.
@@ -45,31 +47,39 @@ type Leavers struct{ DB *postgres.DB }
 
 // Leave first cuts the person's trees where shared and private notes meet. Then each tree is of one kind.
 func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error {
-	who := note.Actor{Workspace: in, Person: j.Person}
-	shared := access.SeenByOthers("p.note_id")
-	// Only a note with roles of its own, or one that was trashed by itself, can differ from its parent.
-	const mayDiffer = `p.parent_id is not null and (p.scope_id = p.note_id
+	shared := isShared("p.note_id")
+	// Only a note with roles or a site of its own, or one that was trashed by itself, can differ from its parent.
+	const mayDiffer = `p.parent_id is not null and (p.scope_id = p.note_id or p.note_id = any($2::uuid[])
 		or (select trashed_at is not null and trashed_with is null from notes
 			where own(workspace_id) and id = p.note_id))`
-	if err := l.each(ctx, who, `case when `+mayDiffer+` then `+shared+` <> `+access.SeenByOthers("p.parent_id")+` end`, cut); err != nil {
+	differs := `case when ` + mayDiffer + ` then ` + shared + ` <> ` + isShared("p.parent_id") + ` end`
+	if err := l.each(ctx, in, j, differs, cut); err != nil {
 		return err
 	}
-	handOver := func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Event, error) {
+	successor := change.Successor{ID: j.Successor, Sites: j.Sites}
+	handOver := func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if to, _, err := directory.Find(tx, j.Successor); err != nil || to.Deleted {
 			return nil, err
 		}
-		return change.OwnerRemoved{To: j.Successor}, b.Put(*b.First(), j.Successor)
+		return successor.Receive(n, b, l.DB.Now())
 	}
 	if j.Private == HandOver {
-		return l.each(ctx, who, `p.parent_id is null`, handOver)
+		return l.each(ctx, in, j, `p.parent_id is null`, handOver)
 	}
-	if err := l.each(ctx, who, `p.parent_id is null and `+shared, handOver); err != nil || j.Private != Delete {
+	if err := l.each(ctx, in, j, `p.parent_id is null and `+shared, handOver); err != nil || j.Private != Delete {
 		return err
 	}
-	return l.each(ctx, who, `p.parent_id is null and not `+shared, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
-		n.Viewer, n.TrashedBy = "", n.Owner // nobody did it
-		return change.Destroyed{}, trash.Erase(tx, b.Branch)
-	})
+	return l.each(ctx, in, j, `p.parent_id is null and not `+shared, erase)
+}
+
+// isShared returns the condition, for each, that a note goes to the successor.
+func isShared(id string) string {
+	return `(` + access.SeenByOthers(id) + ` or ` + access.IsPage(id, "$2::uuid[]") + `)`
+}
+
+func erase(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
+	n.Viewer, n.TrashedBy = "", n.Owner // nobody did it
+	return change.Destroyed{}, trash.Erase(tx, b.Branch)
 }
 
 // cut moves a note to the top, which changes nothing for the active people who see a
@@ -87,22 +97,23 @@ func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 	return change.Moved{Placed: change.Placed{Had: b.Holders}}, b.Put(at, n.Owner)
 }
 
-// each changes the person's notes whose place p meets a condition, also under the lock.
-func (l Leavers) each(ctx context.Context, who note.Actor, condition string, do change.BranchCase) error {
+// each changes the person's notes whose place p meets a condition, also under the lock. In it, $2 has the sites.
+func (l Leavers) each(ctx context.Context, in note.WorkspaceID, j Leave, condition string, do change.BranchCase) error {
+	who, sites := note.Actor{Workspace: in, Person: j.Person}, postgres.Array(postgres.IDs(j.Sites))
 	matching := func(places string) string {
 		return `select p.note_id from scope_roles held, lateral (select * from places
 			where own(workspace_id) and scope_id = held.scope_id and ` + places + ` offset 0) p
-where own(held.workspace_id) and held.principal_id = $1 and held.role = 4
+where own(held.workspace_id) and held.principal_id = $1 and held.role = 4 and $2::uuid[] is not null
 	and not exists (select from people where own(workspace_id) and id = $1 and active) and ` + condition
 	}
 	return job.Repeat(ctx, func() (more bool, err error) {
 		ids, err := postgres.Get(ctx, l.DB, who.Workspace, func(tx *gorm.DB) ([]note.ID, error) {
-			return postgres.Rows(tx, postgres.Value[note.ID], matching("true")+` limit $2`, who.Person, postgres.Batch)
+			return postgres.Rows(tx, postgres.Value[note.ID], matching("true")+` limit $3`, who.Person, sites, postgres.Batch)
 		})
 		for _, id := range ids {
 			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
-				again := matching("note_id = $2") + ` and held.scope_id = $3`
-				_, still, err := postgres.Row(tx, postgres.Value[note.ID], again, who.Person, id, b.First().Scope)
+				again := matching("note_id = $3") + ` and held.scope_id = $4`
+				_, still, err := postgres.Row(tx, postgres.Value[note.ID], again, who.Person, sites, id, b.First().Scope)
 				if err != nil || !still {
 					return nil, err
 				}

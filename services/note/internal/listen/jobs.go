@@ -28,10 +28,14 @@ func JobsToCome(tx *gorm.DB, e event.Event) ([]job.Job, error) {
 }
 
 func leave(e *userv1.UserDeparted) job.Job {
-	return leaving.Leave{
+	j := leaving.Leave{
 		Person: note.PersonID(e.GetUserId()), Successor: note.PersonID(e.GetSuccessorId()),
 		Private: e.GetPrivateNotes(),
 	}
+	for _, id := range e.GetSiteNoteIds() {
+		j.Sites = append(j.Sites, note.ID(id))
+	}
+	return j
 }
 
 func promisedShares(e *userv1.UserRegistered) (jobs []job.Job) {

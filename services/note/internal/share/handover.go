@@ -29,13 +29,15 @@ func (HandOver) Queue() string { return postgres.SlowQueue }
 
 // HandOver runs the job.
 func (s Shares) HandOver(ctx context.Context, in note.WorkspaceID, j HandOver) error {
+	leaver, successor := note.Actor{Workspace: in, Person: j.Person}, &change.Successor{ID: j.Successor}
 	return job.Repeat(ctx, func() (bool, error) {
 		ids, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) ([]note.ID, error) { return access.GivenTo(tx, j.Person, j.Successor != "") })
 		if err != nil {
 			return false, err
 		}
 		for _, id := range ids {
-			if err := s.handOver(ctx, in, j, id); err != nil && errs.KindOf(err) != errs.KindNotFound { // they may have lost it meanwhile
+			err := s.handOver(ctx, leaver, successor, id)
+			if err != nil && errs.KindOf(err) != errs.KindNotFound { // they may have lost it meanwhile
 				return false, fmt.Errorf("note %s: %w", id, err)
 			}
 		}
@@ -43,15 +45,16 @@ func (s Shares) HandOver(ctx context.Context, in note.WorkspaceID, j HandOver) e
 	})
 }
 
-func (s Shares) handOver(ctx context.Context, in note.WorkspaceID, j HandOver, id note.ID) error {
-	_, err := change.DoBranch(ctx, s.DB, note.Actor{Workspace: in, Person: j.Person}, id, note.ToHandOver, func(_ *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
+func (s Shares) handOver(ctx context.Context, leaver note.Actor, successor *change.Successor, id note.ID) error {
+	remove := func(_ *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		switch {
-		case n.Owner != j.Person:
-			return change.OwnerRemoved{}, b.Grant(string(j.Person), false, note.RoleNone)
-		case n.Nested || j.Successor == "":
+		case n.Owner != leaver.Person:
+			return change.OwnerRemoved{}, b.Grant(string(leaver.Person), false, note.RoleNone)
+		case n.Nested || successor.ID == "":
 			return nil, nil // it has been moved meanwhile
 		}
-		return change.OwnerRemoved{To: j.Successor}, b.Put(*b.First(), j.Successor)
-	})
+		return successor.Receive(n, b, s.DB.Now())
+	}
+	_, err := change.DoBranch(ctx, s.DB, leaver, id, note.ToHandOver, remove)
 	return err
 }

@@ -62,8 +62,8 @@ func (s Accounts) Unlist(ctx context.Context, by person.Actor, id person.ID) err
 	return err
 }
 
-// Leave deactivates a person, gives the notes that they shared to a successor, and seals the others.
-// An administrator cannot be the successor by their own choice. A second call changes nothing.
+// Leave deactivates a person, gives the notes that they shared or published as a site to a successor, and seals the
+// others. An administrator cannot be the successor by their own choice. A second call changes nothing.
 func (s Accounts) Leave(ctx context.Context, by person.Actor, id, successor person.ID) error {
 	switch err := by.Require(person.ManagePeople); {
 	case err != nil:
@@ -154,11 +154,10 @@ func (s Accounts) Delete(ctx context.Context, by person.Actor, id person.ID) err
 		if err != nil {
 			return nil, err
 		}
-		ended, err := change.RevokeSites(tx, id, by.ID)
-		if err != nil {
+		if err := change.ReleaseSites(tx, id); err != nil {
 			return nil, err
 		}
-		return append(ended, change.Deleted{Person: p, Successor: successor.ID}), tx.Delete(&p).Error
+		return []change.Event{change.Deleted{Person: p, Successor: successor.ID}}, tx.Delete(&p).Error
 	})
 }
 

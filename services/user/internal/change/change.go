@@ -77,7 +77,11 @@ func Publish(tx *gorm.DB, db *postgres.DB, in tenant.ID, events ...Event) error 
 		messages []proto.Message
 	)
 	for len(events) > 0 {
-		follows := effectsOf(events[0], in, audit.OriginOf(tx.Statement.Context))
+		next, err := withSites(tx, events[0])
+		if err != nil {
+			return err
+		}
+		follows := effectsOf(next, in, audit.OriginOf(tx.Statement.Context))
 		revoked, err := follows.revoke.apply(tx)
 		if err != nil {
 			return fmt.Errorf("revoke after %T: %w", events[0], err)

@@ -31,6 +31,7 @@ type (
 	Left struct {
 		Person, Successor person.ID
 		PrivateNotes      Disposition
+		sites             []string // see withSites
 	}
 	// Deleted means that the person is gone, and Successor gets all their notes.
 	Deleted struct {

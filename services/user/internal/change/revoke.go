@@ -64,12 +64,8 @@ func links(tx *gorm.DB, r revocation) ([]Event, error) {
 	return RevokeLinks(tx.Where("person_id = ? and site = ''", r.person), r.by)
 }
 
-func sites(tx *gorm.DB, r revocation) ([]Event, error) { return RevokeSites(tx, r.person, r.by) }
-
-// RevokeSites is RevokeLinks for the sites of a person.
-func RevokeSites(tx *gorm.DB, of, by person.ID) ([]Event, error) {
-	return RevokeLinks(tx.Where("person_id = ? and site <> ''", of), by)
-}
+// sites stay without a publisher, because ending them would leave their pages as private notes.
+func sites(tx *gorm.DB, r revocation) ([]Event, error) { return nil, ReleaseSites(tx, r.person) }
 
 // invitations include the join link.
 func invitations(tx *gorm.DB, r revocation) ([]Event, error) {

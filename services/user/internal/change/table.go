@@ -42,15 +42,18 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 		f.publishes(&userv1.UserDeactivated{UserId: string(p.ID), ActorId: actor, Version: p.Version},
 			&userv1.SessionsRevoked{UserId: string(p.ID), Reason: "deactivated"})
 		f.records(audit.PersonDeactivated, audit.Person, string(p.ID))
-		f.revoke = revocation{person: p.ID}.of(sites).
-			silently(sessions, tokens, links, invitations, passwordLink, emailLink)
+		// Their sites stay, and show nothing while they are deactivated.
+		f.revoke = revocation{person: p.ID}.silently(sessions, tokens, links, invitations, passwordLink, emailLink)
 	case Reactivated:
 		f.publishes(&userv1.UserReactivated{UserId: string(e.Person.ID), ActorId: actor, Version: e.Person.Version})
 		f.records(audit.PersonReactivated, audit.Person, string(e.Person.ID))
 	case Left:
-		f.publishes(&userv1.UserDeparted{UserId: string(e.Person), SuccessorId: string(e.Successor), PrivateNotes: string(e.PrivateNotes)})
+		f.publishes(&userv1.UserDeparted{
+			UserId: string(e.Person), SuccessorId: string(e.Successor), PrivateNotes: string(e.PrivateNotes),
+			SiteNoteIds: e.sites,
+		})
 		f.audit = append(f.audit, leftEntry(e))
-	case Deleted: // foreign keys have deleted all that the person issued, after their sites were revoked
+	case Deleted: // foreign keys have deleted all that the person issued, after their sites were released
 		p := e.Person
 		f.publishes(&userv1.UserDeleted{UserId: string(p.ID), ActorId: actor, SuccessorId: string(e.Successor), Version: p.Version + 1},
 			&userv1.SessionsRevoked{UserId: string(p.ID), Reason: "deleted"})

@@ -4,6 +4,7 @@
 // It guarantees:
 //   - A link works as long as the person who created it is active and may share the note,
 //     and the workspace allows public links. The note service decides who may share.
+//   - A site outlives that person. It is paused until an administrator takes it over or ends it.
 //   - For readers, links that are revoked, have expired or never existed are the same.
 //   - Secrets and passwords are stored as hashes. A password is never part of an address.
 //   - Counting a visit makes no reader wait.
@@ -52,8 +53,9 @@ type Link struct {
 	Workspace tenant.ID `gorm:"column:workspace_id"`
 	Note      NoteID    `gorm:"column:note_id"`
 	Role      Role
-	By        person.ID   `gorm:"column:person_id"`
-	ByName    person.Name `gorm:"->"` // from a join
+	By        person.ID   `gorm:"column:person_id"` // empty for a site without a publisher
+	ByName    person.Name `gorm:"->"`               // from a join
+	ByActive  bool        `gorm:"->"`               // likewise
 	Hash      []byte
 	Password  person.PasswordHash // "" if there is none
 	// Site is the name of a site, and empty for a link with a secret address.
@@ -67,8 +69,10 @@ type Link struct {
 	ExpiresAt time.Time `gorm:"default:null"` // zero if the link does not expire
 	Visits    int64
 	VisitedAt time.Time `gorm:"default:null"` // zero before the first visit
-	// Paused means that the link shows nothing, because its creator may not share the note now.
+	// Paused means that the link shows nothing, because its creator is not active or may not share the note now.
 	Paused bool `gorm:"-"`
+	// MayTakeOver means that the administrator who lists the sites may share the note.
+	MayTakeOver bool `gorm:"-"`
 }
 
 // Errors that callers distinguish.

@@ -150,11 +150,7 @@ func (l Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, 
 	if err != nil {
 		return nil, err
 	}
-	people := []person.ID{by.ID}
-	for _, one := range all {
-		people = append(people, one.By)
-	}
-	may, err := l.Notes.MayShare(ctx, by.Workspace, note, people...)
+	may, err := l.Notes.MayShare(ctx, by.Workspace, note, append(activeCreators(all...), by.ID)...)
 	if err != nil {
 		return nil, err
 	}
@@ -171,18 +167,55 @@ func (l Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, 
 }
 
 func withCreator(tx *gorm.DB) *gorm.DB {
-	return tx.Select("*, (select name from people where own(workspace_id) and id = links.person_id) as by_name")
+	return tx.Select(`*, (select name from people where own(workspace_id) and id = links.person_id) as by_name,
+		` + hasActiveCreator + ` as by_active`)
 }
 
-// Below returns the working links of notes that also show those below, and all of the note itself, which may be empty.
+const hasActiveCreator = `exists (select from people where own(workspace_id) and id = links.person_id and active)`
+
+// activeCreators takes links that were read withCreator.
+func activeCreators(links ...Link) (people []person.ID) {
+	for _, one := range links {
+		if one.ByActive {
+			people = append(people, one.By)
+		}
+	}
+	return people
+}
+
+// Issued returns the number of a person's public links that have not expired, and the names of their sites.
+func (l Links) Issued(ctx context.Context, by person.Actor, of person.ID) (links int, sites []string, _ error) {
+	if err := by.Require(person.ManagePeople); err != nil {
+		return 0, nil, err
+	}
+	all, err := postgres.List[Link](ctx, l.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
+		return tx.Select("site").Where("person_id = ?", of).Where(notExpired, l.DB.Now()).Order("site")
+	})
+	for _, one := range all {
+		if one.Site != "" {
+			sites = append(sites, one.Site)
+		}
+	}
+	return len(all) - len(sites), sites, err
+}
+
+// Below returns the links of notes that also show those below, and all of the note itself, which may be empty.
+// The site of a deactivated person counts, because reactivating them resumes it without a look at its notes.
 func (l Links) Below(ctx context.Context, in tenant.ID, notes []string, itself string) ([]Link, error) {
-	return l.working(ctx, in, "note_id in ? and (below or note_id::text = ?)", notes, itself)
+	return l.unexpired(ctx, in, "person_id is not null and note_id in ? and (below or note_id::text = ?)", notes, itself)
 }
 
-// working returns the links with a condition that have not expired, if the workspace allows any.
+// working is unexpired without the sites that have no active publisher.
 func (l Links) working(ctx context.Context, in tenant.ID, condition string, values ...any) ([]Link, error) {
+	return l.unexpired(ctx, in, "("+condition+") and "+hasActiveCreator, values...)
+}
+
+const notExpired = "expires_at is null or expires_at > ?"
+
+// unexpired returns the links with a condition that have not expired, if the workspace allows any.
+func (l Links) unexpired(ctx context.Context, in tenant.ID, condition string, values ...any) ([]Link, error) {
 	return postgres.Get(ctx, l.DB, in, func(tx *gorm.DB) (all []Link, err error) {
-		err = tx.Where(condition, values...).Where("expires_at is null or expires_at > ?", l.DB.Now()).Find(&all).Error
+		err = tx.Where(condition, values...).Where(notExpired, l.DB.Now()).Find(&all).Error
 		if err != nil || len(all) == 0 {
 			return nil, err
 		}

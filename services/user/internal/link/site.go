@@ -67,7 +67,7 @@ func (l Links) CreateSite(
 
 // freeName ends the site of this name if its note is deleted. No event names a note that was deleted with one above.
 func (l Links) freeName(ctx context.Context, in tenant.ID, name string) error {
-	holders, err := l.working(ctx, in, "site = ?", name)
+	holders, err := l.unexpired(ctx, in, "site = ?", name)
 	if err != nil || len(holders) == 0 {
 		return err
 	}
@@ -92,11 +92,11 @@ func (l Links) AllSites(ctx context.Context, by person.Actor) (shown []Link, _ e
 		return nil, err
 	}
 	for _, one := range all {
-		may, err := l.Notes.MayShare(ctx, by.Workspace, one.Note, one.By)
+		may, err := l.Notes.MayShare(ctx, by.Workspace, one.Note, append(activeCreators(one), by.ID)...)
 		if err != nil {
 			return nil, err
 		}
-		one.Paused = !may[one.By]
+		one.Paused, one.MayTakeOver = !may[one.By], may[by.ID]
 		isDeleted := false
 		if one.Paused {
 			if isDeleted, err = l.Notes.IsDeleted(ctx, by.Workspace, one.Note); err != nil {

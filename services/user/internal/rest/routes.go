@@ -39,7 +39,7 @@ func anonymous(route string) bool {
 //	POST   /api/v1/me/email                  PUT
 //	PUT    /api/v1/workspace/owner           GET | POST | DELETE /api/v1/scim-token
 //	GET    /api/v1/users                     PATCH | DELETE /api/v1/users/{userId}
-//	POST   /api/v1/users/{userId}/hand-over
+//	POST   /api/v1/users/{userId}/hand-over  GET  /api/v1/users/{userId}/links
 //	POST   /api/v1/users/{userId}/deactivate POST /api/v1/users/{userId}/reactivate
 //	POST   /api/v1/users/{userId}/password-reset
 //	GET    /api/v1/invitations               POST /api/v1/invitations

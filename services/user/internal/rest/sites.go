@@ -9,6 +9,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/api/site"
 	"noteworks.dev/services/user/internal/link"
+	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/rest/call"
 	"noteworks.dev/services/user/internal/tenant"
 )
@@ -86,12 +87,31 @@ func (a *API) ListAllSites(
 	}
 	answer := userrest.ListAllSites200JSONResponse{Items: []userrest.ManagedSite{}}
 	for _, l := range all {
-		answer.Items = append(answer.Items, userrest.ManagedSite{
+		one := userrest.ManagedSite{
 			Name: l.Site, Url: siteOf(l.Site).Url, CreatedBy: commonrest.Who{Id: string(l.By), Name: string(l.ByName)},
 			CreatedAt: l.CreatedAt.UTC(), Visits: l.Visits, Paused: l.Paused,
-		})
+		}
+		if l.MayTakeOver {
+			one.NoteId = new(string(l.Note))
+		}
+		answer.Items = append(answer.Items, one)
 	}
 	return answer, nil
+}
+
+// GetUserLinks tells an administrator what deactivating a person would end or pause.
+func (a *API) GetUserLinks(
+	ctx context.Context, request userrest.GetUserLinksRequestObject,
+) (userrest.GetUserLinksResponseObject, error) {
+	_, ctx = call.Incoming(ctx)
+	if !call.IsID(request.UserId) {
+		return nil, person.ErrNotFound
+	}
+	links, sites, err := a.Links.Issued(ctx, call.Actor(ctx), person.ID(request.UserId))
+	if err != nil {
+		return nil, err
+	}
+	return userrest.GetUserLinks200JSONResponse{Links: links, Sites: append([]string{}, sites...)}, nil
 }
 
 // EndSite lets an administrator end any site.

@@ -739,7 +739,7 @@ type Link struct {
 	HasPassword bool       `json:"hasPassword"`
 	Id          string     `json:"id"`
 
-	// Paused The link shows nothing, because the person who created it can no longer share the note.
+	// Paused The link shows nothing, because its creator is deactivated, or can no longer share the note.
 	Paused  bool `json:"paused"`
 	Preview bool `json:"preview"`
 
@@ -845,7 +845,7 @@ type LinkWithAddress struct {
 	HasPassword bool       `json:"hasPassword"`
 	Id          string     `json:"id"`
 
-	// Paused The link shows nothing, because the person who created it can no longer share the note.
+	// Paused The link shows nothing, because its creator is deactivated, or can no longer share the note.
 	Paused  bool `json:"paused"`
 	Preview bool `json:"preview"`
 
@@ -959,7 +959,10 @@ type ManagedSite struct {
 	CreatedBy externalRef0.Who `json:"createdBy"`
 	Name      string           `json:"name"`
 
-	// Paused It shows nothing, because its note is in the trash, or its creator can no longer share it.
+	// NoteId Present if the caller may share the note, and so can take the site over.
+	NoteId *string `json:"noteId,omitempty"`
+
+	// Paused It shows nothing, because its note is in the trash, or its creator is deactivated or can no longer share it. If the creator was deleted, or their account was reclaimed, `createdBy` has an empty id and name.
 	Paused bool   `json:"paused"`
 	Url    string `json:"url"`
 	Visits int64  `json:"visits"`
@@ -1197,6 +1200,15 @@ type UserChange struct {
 // UserIds defines model for UserIds.
 type UserIds = []string
 
+// UserLinks defines model for UserLinks.
+type UserLinks struct {
+	// Links How many public links end with the person. Expired ones do not count.
+	Links int `json:"links"`
+
+	// Sites The names of the sites that are then paused.
+	Sites []string `json:"sites"`
+}
+
 // UserList defines model for UserList.
 type UserList struct {
 	Items      []User  `json:"items"`
@@ -1375,7 +1387,7 @@ type ListUsersParams struct {
 
 // DeleteUserParams defines parameters for DeleteUser.
 type DeleteUserParams struct {
-	// Successor The id of the member who gets the notes that the person shared. The person is deactivated and keeps their name. Their private notes are sealed for 30 days, and then deleted.
+	// Successor The id of the member who gets the notes that the person shared, and the pages of their sites. The person is deactivated and keeps their name. Their private notes are sealed for 30 days, and then deleted.
 	Successor *string `form:"successor,omitempty" json:"successor,omitempty"`
 }
 
@@ -1690,6 +1702,9 @@ type ServerInterface interface {
 	// HandOverSealedNotes Give the sealed notes of a person who has left to a member (owner)
 	// (POST /api/v1/users/{userId}/hand-over)
 	HandOverSealedNotes(c *gin.Context, userId UserId)
+	// GetUserLinks What a person has made public (owner, administrator)
+	// (GET /api/v1/users/{userId}/links)
+	GetUserLinks(c *gin.Context, userId UserId)
 	// AllowPasswordReset Let a person replace a forgotten password (owner)
 	// (POST /api/v1/users/{userId}/password-reset)
 	AllowPasswordReset(c *gin.Context, userId UserId)
@@ -3135,6 +3150,31 @@ func (siw *ServerInterfaceWrapper) HandOverSealedNotes(c *gin.Context) {
 	siw.Handler.HandOverSealedNotes(c, userId)
 }
 
+// GetUserLinks operation middleware
+func (siw *ServerInterfaceWrapper) GetUserLinks(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "userId" -------------
+	var userId UserId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "userId", c.Param("userId"), &userId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter userId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.GetUserLinks(c, userId)
+}
+
 // AllowPasswordReset operation middleware
 func (siw *ServerInterfaceWrapper) AllowPasswordReset(c *gin.Context) {
 
@@ -3283,6 +3323,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/users", wrapper.ListUsers)
 	router.DELETE(options.BaseURL+"/api/v1/users/:userId", wrapper.DeleteUser)
 	router.PATCH(options.BaseURL+"/api/v1/users/:userId", wrapper.UpdateUser)
+	router.GET(options.BaseURL+"/api/v1/users/:userId/links", wrapper.GetUserLinks)
 	router.POST(options.BaseURL+"/api/v1/users/:userId/hand-over", wrapper.HandOverSealedNotes)
 	router.POST(options.BaseURL+"/api/v1/users/:userId/deactivate", wrapper.DeactivateUser)
 	router.POST(options.BaseURL+"/api/v1/users/:userId/reactivate", wrapper.ReactivateUser)
@@ -6106,6 +6147,45 @@ func (response HandOverSealedNotesdefaultApplicationProblemPlusJSONResponse) Vis
 	return err
 }
 
+type GetUserLinksRequestObject struct {
+	UserId UserId `json:"userId"`
+}
+
+type GetUserLinksResponseObject interface {
+	VisitGetUserLinksResponse(w http.ResponseWriter) error
+}
+
+type GetUserLinks200JSONResponse UserLinks
+
+func (response GetUserLinks200JSONResponse) VisitGetUserLinksResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetUserLinksdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response GetUserLinksdefaultApplicationProblemPlusJSONResponse) VisitGetUserLinksResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type AllowPasswordResetRequestObject struct {
 	UserId UserId `json:"userId"`
 }
@@ -6464,6 +6544,9 @@ type StrictServerInterface interface {
 	// HandOverSealedNotes Give the sealed notes of a person who has left to a member (owner)
 	// (POST /api/v1/users/{userId}/hand-over)
 	HandOverSealedNotes(ctx context.Context, request HandOverSealedNotesRequestObject) (HandOverSealedNotesResponseObject, error)
+	// GetUserLinks What a person has made public (owner, administrator)
+	// (GET /api/v1/users/{userId}/links)
+	GetUserLinks(ctx context.Context, request GetUserLinksRequestObject) (GetUserLinksResponseObject, error)
 	// AllowPasswordReset Let a person replace a forgotten password (owner)
 	// (POST /api/v1/users/{userId}/password-reset)
 	AllowPasswordReset(ctx context.Context, request AllowPasswordResetRequestObject) (AllowPasswordResetResponseObject, error)
@@ -8838,6 +8921,32 @@ func (sh *strictHandler) HandOverSealedNotes(ctx *gin.Context, userId UserId) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(HandOverSealedNotesResponseObject); ok {
 		if err := validResponse.VisitHandOverSealedNotesResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// GetUserLinks operation middleware
+func (sh *strictHandler) GetUserLinks(ctx *gin.Context, userId UserId) {
+	var request GetUserLinksRequestObject
+
+	request.UserId = userId
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.GetUserLinks(ctx, request.(GetUserLinksRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetUserLinks")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(GetUserLinksResponseObject); ok {
+		if err := validResponse.VisitGetUserLinksResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -382,7 +382,10 @@ type UserDeparted struct {
 	UserId      string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
 	SuccessorId string                 `protobuf:"bytes,2,opt,name=successor_id,json=successorId,proto3" json:"successor_id,omitempty"`
 	// What happens to the notes that nobody else sees: "keep", "hand-over" or "delete".
-	PrivateNotes  string `protobuf:"bytes,3,opt,name=private_notes,json=privateNotes,proto3" json:"private_notes,omitempty"`
+	PrivateNotes string `protobuf:"bytes,3,opt,name=private_notes,json=privateNotes,proto3" json:"private_notes,omitempty"`
+	// The top notes of the workspace's sites whose publishers are deactivated or deleted. Their pages count as
+	// seen by others.
+	SiteNoteIds   []string `protobuf:"bytes,4,rep,name=site_note_ids,json=siteNoteIds,proto3" json:"site_note_ids,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -436,6 +439,13 @@ func (x *UserDeparted) GetPrivateNotes() string {
 		return x.PrivateNotes
 	}
 	return ""
+}
+
+func (x *UserDeparted) GetSiteNoteIds() []string {
+	if x != nil {
+		return x.SiteNoteIds
+	}
+	return nil
 }
 
 // Sessions ended. Their access tokens are no longer valid, and their sockets are closed.
@@ -810,11 +820,12 @@ const file_user_v1_events_proto_rawDesc = "" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12!\n" +
 	"\fsuccessor_id\x18\x03 \x01(\tR\vsuccessorId\x12\x18\n" +
-	"\aversion\x18\x04 \x01(\x05R\aversion\"o\n" +
+	"\aversion\x18\x04 \x01(\x05R\aversion\"\x93\x01\n" +
 	"\fUserDeparted\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12!\n" +
 	"\fsuccessor_id\x18\x02 \x01(\tR\vsuccessorId\x12#\n" +
-	"\rprivate_notes\x18\x03 \x01(\tR\fprivateNotes\"\xaa\x01\n" +
+	"\rprivate_notes\x18\x03 \x01(\tR\fprivateNotes\x12\"\n" +
+	"\rsite_note_ids\x18\x04 \x03(\tR\vsiteNoteIds\"\xaa\x01\n" +
 	"\x0fSessionsRevoked\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x1f\n" +
 	"\vsession_ids\x18\x02 \x03(\tR\n" +

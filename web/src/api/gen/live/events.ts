@@ -30,7 +30,7 @@ export interface LiveData {
   'user.v1.UserDeactivated': { userId: string; actorId?: string; version?: number }
   'user.v1.UserReactivated': { userId: string; actorId?: string; version?: number }
   'user.v1.UserDeleted': { userId: string; actorId?: string; successorId?: string; version?: number }
-  'user.v1.UserDeparted': { userId: string; successorId?: string; privateNotes?: string }
+  'user.v1.UserDeparted': { userId: string; successorId?: string; privateNotes?: string; siteNoteIds?: string[] }
   'user.v1.SessionsRevoked': { userId: string; sessionIds?: string[]; keepSessionId?: string; reason?: string; takenBack?: boolean }
   'user.v1.GroupChanged': { groupId: string; name?: string; memberIds?: string[]; version?: number }
   'user.v1.GroupDeleted': { groupId: string }

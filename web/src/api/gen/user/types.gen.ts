@@ -737,7 +737,7 @@ export type Link = {
      */
     visitedAt?: string;
     /**
-     * The link shows nothing, because the person who created it can no longer share the note.
+     * The link shows nothing, because its creator is deactivated, or can no longer share the note.
      */
     paused: boolean;
     site?: Site;
@@ -758,9 +758,24 @@ export type ManagedSite = {
     createdAt: string;
     visits: number;
     /**
-     * It shows nothing, because its note is in the trash, or its creator can no longer share it.
+     * It shows nothing, because its note is in the trash, or its creator is deactivated or can no longer share it. If the creator was deleted, or their account was reclaimed, `createdBy` has an empty id and name.
      */
     paused: boolean;
+    /**
+     * Present if the caller may share the note, and so can take the site over.
+     */
+    noteId?: string;
+};
+
+export type UserLinks = {
+    /**
+     * How many public links end with the person. Expired ones do not count.
+     */
+    links: number;
+    /**
+     * The names of the sites that are then paused.
+     */
+    sites: Array<string>;
 };
 
 export type ManagedSiteList = {
@@ -2250,7 +2265,7 @@ export type DeleteUserData = {
     };
     query?: {
         /**
-         * The id of the member who gets the notes that the person shared. The person is deactivated and keeps their name. Their private notes are sealed for 30 days, and then deleted.
+         * The id of the member who gets the notes that the person shared, and the pages of their sites. The person is deactivated and keeps their name. Their private notes are sealed for 30 days, and then deleted.
          */
         successor?: string;
     };
@@ -2301,6 +2316,33 @@ export type UpdateUserResponses = {
 };
 
 export type UpdateUserResponse = UpdateUserResponses[keyof UpdateUserResponses];
+
+export type GetUserLinksData = {
+    body?: never;
+    path: {
+        userId: string;
+    };
+    query?: never;
+    url: '/api/v1/users/{userId}/links';
+};
+
+export type GetUserLinksErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type GetUserLinksError = GetUserLinksErrors[keyof GetUserLinksErrors];
+
+export type GetUserLinksResponses = {
+    /**
+     * It says nothing of the notes, which may be private.
+     */
+    200: UserLinks;
+};
+
+export type GetUserLinksResponse = GetUserLinksResponses[keyof GetUserLinksResponses];
 
 export type HandOverSealedNotesData = {
     body: NewOwner;
