@@ -27,10 +27,11 @@ export function changeSameWords(text: Text, step: ChangeSet, others: ChangeSet):
 
 function meet(text: Text, own: Part, other: Part): boolean {
   if (own.from < other.to && other.from < own.to) return true
+  if (restoresBeside(own, other)) return false
   const [left, right] = own.to <= other.from ? [own, other] : [other, own]
   if (right.from - left.to > maxGap) return false
   const gap = text.sliceString(left.to, right.from)
-  if (own.from === own.to) {
+  if (own.from === own.to && other.from < other.to) {
     // Others may have replaced the words that it brings back. A space may belong to either side.
     const restored = own.inserted.toString()
     if (!gap.trim() && (left === own ? restored.startsWith(gap) : restored.endsWith(gap))) return true
@@ -40,6 +41,17 @@ function meet(text: Text, own: Part, other: Part): boolean {
   const ends = variantsOf(text, left).map((variant) => (before + variant).slice(-reach))
   const starts = variantsOf(text, right).map((variant) => (variant + after).slice(0, reach))
   return ends.some((end) => starts.some((start) => isOneWord(end, gap, start)))
+}
+
+/**
+ * Whether a step brings back text that must not stay lost because of a change next to it: several lines, or several
+ * words where somebody has only inserted. A single word must not grow together with theirs, as 100 and 120 would.
+ */
+function restoresBeside(own: Part, other: Part): boolean {
+  const restored = own.inserted.toString()
+  if (own.inserted.lines > 1 && restored.trim()) return true
+  const areInsertions = own.from === own.to && other.from === other.to
+  return areInsertions && [...restored.matchAll(word)].length > 1
 }
 
 /** The text of a part before and after its change. */

@@ -47,8 +47,9 @@ it.each([
   ['the sign of the figure', ['at 5 °C', 'at 7 °C'], 'at -7 °C'],
   ['the end of a new word', ['one', 'one cat'], 'one cats'],
   ['the middle of a new sentence', ['Hi.', 'Hi. We will pay.'], 'Hi. We will not pay.'],
-  ['the place of a deleted word', ['Pay 100 EUR', 'Pay EUR'], 'Pay 120 EUR'],
-  ['the place of a deleted last word', ['Pay 100', 'Pay'], 'Pay 120'],
+  ['the place of a deleted digit', ['Pay 150 EUR', 'Pay 10 EUR'], 'Pay 120 EUR'],
+  ['the figure that would grow together with a deleted one', ['Pay 100', 'Pay '], 'Pay 120'],
+  ['the word after a deleted one', ['We do not pay', 'We do pay'], 'We do sell'],
   ['the words around a deletion', ['We do not pay', 'We do pay'], 'We'],
 ])('stops where somebody has changed %s', (_, texts, now) => {
   for (const [how, arrive] of Object.entries(arrivals)) {
@@ -68,6 +69,20 @@ it.each([
 ])('undoes one’s own words when somebody has changed %s', (_, texts, now, wanted) => {
   for (const [how, arrive] of Object.entries(arrivals)) {
     expect(repeated(undo, arrive(edited(texts), now)).doc.toString(), how).toBe(wanted)
+  }
+})
+
+it.each([
+  ['a letter where paragraphs were', 'One\n\nTwo\n\nThree', 'One\n\n', 'One\n\nx', /Two\n\nThree/],
+  ['a letter at the next paragraph', 'One\n\nTwo\n\nSix', 'One\n\nSix', 'One\n\nxSix', /Two\n\n/],
+  ['a letter where a sentence was', 'Hi. We will pay', 'Hi. ', 'Hi. x', /We will pay/],
+  ['a word where a word was', 'Ask Tom now', 'Ask now', 'Ask Max now', /Tom /],
+  ['a sign where a Japanese sentence was', '晴れ。明日は雨。', '晴れ。', '晴れ。！', /明日は雨。/],
+])('undoes a deletion when somebody has inserted %s', (_, text, deleted, now, restored) => {
+  for (const [how, arrive] of Object.entries(arrivals)) {
+    const undone = repeated(undo, arrive(edited([text, deleted]), now)).doc.toString()
+    expect(undone, how).toMatch(restored)
+    expect(undone.replace(restored, ''), how).toBe(now)
   }
 })
 
