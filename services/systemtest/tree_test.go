@@ -243,8 +243,7 @@ func (g *garden) moves(c *client.Client, p *node) {
 }
 
 func (g *garden) trash(c *client.Client, p *node) {
-	needed := map[bool]int{true: owner, false: editor}[p.parent == nil]
-	if !g.tries(c, g.refusal(c.User().ID, p, needed), http.MethodDelete, noteAt(p.id), nil, nil) {
+	if !g.tries(c, g.refusesTrash(c.User().ID, p), http.MethodDelete, noteAt(p.id), nil, nil) {
 		return
 	}
 	together := &trashing{p, c.User().ID}

@@ -2,6 +2,7 @@ package systemtest
 
 import (
 	"slices"
+	"strings"
 )
 
 // These are the rules of docs/use/trees.md, written without regard to speed.
@@ -109,6 +110,17 @@ func (f *forest) refusal(who string, p *node, needed int) string {
 	return ""
 }
 
+func (f *forest) refusesTrash(who string, p *node) string {
+	needed := map[bool]int{true: owner, false: editor}[p.parent == nil]
+	if code := f.refusal(who, p, needed); code != "" {
+		return code
+	}
+	if slices.ContainsFunc(p.branch(), func(below *node) bool { return below.trashed == nil && !f.sees(who, below) }) {
+		return "hidden-notes-below"
+	}
+	return ""
+}
+
 func (f *forest) refusesMove(who string, p, to *node) string {
 	if to != nil && f.role(who, to) == noRole {
 		return "not-found"
@@ -171,6 +183,16 @@ func (f *forest) published(top, p *node) bool {
 	return p.trashed == nil && !p.restricted && p.parent != nil && f.published(top, p.parent)
 }
 
+// hasPausedSite reports whether a note has a site whose publisher has left.
+func (f *forest) hasPausedSite(p *node) bool {
+	return p.link != nil && strings.HasPrefix(p.link.URL, "site.") && f.left[p.publisher]
+}
+
+// isPausedPage reports whether a paused site would show a note.
+func (f *forest) isPausedPage(p *node) bool {
+	return p != nil && p.trashed == nil && (f.hasPausedSite(p) || !p.restricted && f.isPausedPage(p.parent))
+}
+
 // reaches reports whether somebody gets from top to p by notes that they see.
 func (f *forest) reaches(who string, top, p *node) bool {
 	return f.sees(who, p) && (p == top || f.reaches(who, top, p.parent))
@@ -205,7 +227,7 @@ func (f *forest) readsFile(who string, top *node, file string) bool {
 func (f *forest) depart(who, successor string, others []string) (handedOver []*node) {
 	f.left[who] = true
 	shared := func(p *node) bool {
-		return slices.ContainsFunc(others, func(other string) bool { return f.opens(other, p) })
+		return f.isPausedPage(p) || slices.ContainsFunc(others, func(other string) bool { return f.opens(other, p) })
 	}
 	own := slices.DeleteFunc(slices.Clone(f.pages), func(p *node) bool { return p.top().owner != who })
 	for {

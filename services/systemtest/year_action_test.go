@@ -25,6 +25,7 @@ func (y *year) actions() []action {
 		{"type", 24, y.editing(y.typeLines)},
 		{"delete a line", 10, y.editing(y.deleteLine)},
 		{"type and regret", 4, y.editing(y.typeAndRegret)},
+		{"type and delete in steps", 4, y.editing(y.typeAndDeleteInSteps)},
 		{"save a series", 6, y.editing(y.saveSeries)},
 		{"restore a version", 3, y.editing(y.restoreVersion)},
 		{"add a task", 8, y.editing(y.addTask)},
@@ -46,7 +47,10 @@ func (y *year) actions() []action {
 		{"give away", 1, y.giveAway},
 		{"publish", 4, y.publish},
 		{"publish a site", 2, y.publishSite},
+		{"leave a site behind", 1, y.leaveSiteBehind},
+		{"take a site over", 3, y.takeSiteOver},
 		{"trash", 4, y.trash},
+		{"trash above a hidden note", 2, y.editing(y.trashAboveHidden)},
 		{"restore", 2, y.restore},
 		{"delete for good", 1, y.deleteForGood},
 		{"publish for a week", 1, y.editing(y.publishForAWeek)},
@@ -117,6 +121,9 @@ func (y *year) types(by *client.Client, p *node, old, replacement string) {
 	edit := fields{"version": n.Version, "change": change, "key": fmt.Sprint("key", n.Version)}
 	y.tries(by, "", http.MethodPost, noteAt(p.id, "/changes"), edit, &saved)
 	y.texts[p].acknowledge(saved.Version, body)
+	if old != "" {
+		y.checkDeletion(by, p)
+	}
 	y.clock.Move(2 * time.Second)
 }
 
@@ -125,6 +132,7 @@ func (y *year) saves(by *client.Client, p *node, body string) {
 	n, err := by.Change(y.ctx(), p.id, y.open(by, p).Version, body)
 	y.must(err)
 	y.texts[p].acknowledge(n.Version, body)
+	y.checkDeletion(by, p)
 	y.texts[p].promise()
 	y.texts[p].saved = append(y.texts[p].saved, n.Version)
 	y.clock.Move(10 * time.Second)
@@ -141,16 +149,22 @@ func (y *year) createNote(by *client.Client, parent *node) {
 	if y.random.IntN(4) == 0 {
 		parent = nil
 	}
+	y.newNote(by, parent)
+}
+
+// newNote returns nil if it is refused. Now and then, the note is at the top although it was given a parent.
+func (y *year) newNote(by *client.Client, parent *node) *node {
 	before := len(y.pages)
 	y.create(by, parent)
 	if len(y.pages) == before {
-		return
+		return nil
 	}
 	p := y.pages[before]
 	y.content[p.file] = p.name
 	first := y.note(by, p.id).Body
 	y.texts[p] = newText(first)
 	y.saves(by, p, strings.Replace(first, "\n---\n", "\nStatus: Open\nclient: "+marker+"\n---\n", 1)+y.line("", "."))
+	return p
 }
 
 func (y *year) typeLines(by *client.Client, p *node) {
@@ -176,6 +190,18 @@ func (y *year) typeAndRegret(by *client.Client, p *node) {
 	y.types(by, p, "", y.line("", "."))
 }
 
+// typeAndDeleteInSteps never deletes half of the text at once, and makes no pause.
+func (y *year) typeAndDeleteInSteps(by *client.Client, p *node) {
+	drafts := make([]string, 4+y.random.IntN(4))
+	for i := range drafts {
+		drafts[i] = y.line("", ".")
+	}
+	y.types(by, p, "", strings.Join(drafts, ""))
+	for _, draft := range drafts {
+		y.types(by, p, draft, "")
+	}
+}
+
 // saveSeries makes versions that may be thinned, and one that must stay.
 func (y *year) saveSeries(by *client.Client, p *node) {
 	kept := y.texts[p].body + y.line("", ".")
@@ -197,6 +223,7 @@ func (y *year) restoreVersion(by *client.Client, p *node) {
 	_, err := by.Do(y.ctx(), http.MethodPost, path, http.Header{"If-Match": {base}}, nil, &restored)
 	y.must(err)
 	y.texts[p].acknowledge(restored.Version, body)
+	y.checkDeletion(by, p)
 }
 
 func (y *year) addTask(by *client.Client, p *node) {
@@ -301,6 +328,51 @@ func (y *year) publishSite(_ *client.Client, p *node) {
 		y.tell(y.admin(), http.MethodPost, noteAt(p.id, "/links"), siteNamed(p.name))
 		p.link, p.publisher = &publicLink{URL: "site." + p.name}, admin
 	}
+}
+
+// leaveSiteBehind lets an administrator publish a tree that no colleague sees, and offboards them.
+func (y *year) leaveSiteBehind(who *client.Client, _ *node) {
+	top := y.newNote(who, nil)
+	y.newNote(who, top)
+	y.tell(y.admin(), http.MethodPatch, userAt(who), fields{"admin": true})
+	y.tell(who, http.MethodPost, noteAt(top.id, "/links"), siteNamed(top.name))
+	top.link, top.publisher = &publicLink{URL: "site." + top.name}, who.User().ID
+	y.leave(who, nil)
+	y.checkSites()
+}
+
+// takeSiteOver lets the workspace's owner edit the note of a paused site, and publish it again.
+func (y *year) takeSiteOver(*client.Client, *node) {
+	paused := y.where(func(p *node) bool { return p.trashed == nil && y.hasPausedSite(p) })
+	if len(paused) == 0 {
+		return
+	}
+	p, admin := anyOf(y.garden, paused), y.admin().User().ID
+	if y.role(admin, p) < editor {
+		y.must(y.ownerOf(p).Share(y.ctx(), p.id, admin, "editor"))
+		p.given[admin] = editor
+	}
+	y.tell(y.admin(), http.MethodPost, noteAt(p.id, "/links"), siteNamed(p.name))
+	p.publisher = admin
+	y.happens("a site is taken over")
+	y.checkSites()
+}
+
+// trashAboveHidden lets a colleague try to trash a new note that has a restricted one below it.
+func (y *year) trashAboveHidden(by *client.Client, p *node) {
+	page, colleague := y.newNote(by, p), anyOf(y.garden, y.gardeners())
+	if page == nil || y.role(colleague.User().ID, page) == owner || colleague == by {
+		return
+	}
+	y.must(by.Share(y.ctx(), page.id, colleague.User().ID, "editor"))
+	page.given[colleague.User().ID] = editor
+	if hidden := y.newNote(by, page); hidden != nil && hidden.parent != nil {
+		y.tell(by, http.MethodPut, noteAt(hidden.id, "/restricted"), nil)
+		hidden.restricted = true
+		y.keepEditor(by.User().ID, hidden)
+	}
+	y.trash(colleague, page)
+	y.done["a hidden note keeps its parent from the trash"] = y.met["hidden-notes-below"]
 }
 
 func (y *year) deleteForGood(_ *client.Client, p *node) {

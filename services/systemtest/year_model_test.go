@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	textedit "noteworks.dev/services/api/edit"
 	"noteworks.dev/test/client"
 )
 
@@ -17,6 +18,8 @@ const (
 	trashTime, sealTime = 30 * day, 30 * day
 	// graceTime is how long a recovery keeps the trash and sealed notes at least.
 	graceTime = 7 * day
+	// maxVanished is the number of characters that cannot vanish between two versions of the history.
+	maxVanished = 200
 )
 
 // knownText is what the workspace has acknowledged about a note.
@@ -72,6 +75,20 @@ func (t *knownText) at(version int) string {
 		version--
 	}
 	return t.versions[version]
+}
+
+// vanished returns the length of the lines that a version between two others has, and neither of those.
+func (t *knownText) vanished(older, newer int) (units int) {
+	known := t.at(older) + t.at(newer)
+	for version := older + 1; version < newer; version++ {
+		for line := range strings.SplitSeq(t.versions[version], "\n") {
+			if word := wordPattern.FindString(line); !strings.Contains(known, word) {
+				known += word
+				units += textedit.Length(line)
+			}
+		}
+	}
+	return units
 }
 
 // lines returns the lines that have a word, with their line breaks before them.

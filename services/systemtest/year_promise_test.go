@@ -65,7 +65,40 @@ func (y *year) revisions(c *client.Client, p *node) (versions []int) {
 	return versions
 }
 
+// checkDeletion follows each edit that may have deleted text.
+func (y *year) checkDeletion(by *client.Client, p *node) {
+	var newest struct{ Items []struct{ Version int } }
+	y.tries(by, "", http.MethodGet, noteAt(p.id, "/revisions?limit=2"), nil, &newest)
+	y.checkLittleVanished(p, []int{newest.Items[0].Version, newest.Items[1].Version})
+}
+
+// checkLittleVanished takes versions that follow each other in the history, the newest first.
+func (y *year) checkLittleVanished(p *node, kept []int) {
+	for i, older := range kept[1:] {
+		if units := y.texts[p].vanished(older, kept[i]); units >= maxVanished {
+			y.t.Fatalf("%d characters of %s have vanished between versions %d and %d", units, p.name, older, kept[i])
+		}
+	}
+}
+
+// checkSites requires that administrators find each site, also a paused one, and that only the others open.
+func (y *year) checkSites() {
+	type listed struct {
+		Name   string
+		Paused bool
+	}
+	all := items[listed](y, y.admin(), "/api/v1/sites")
+	for _, p := range y.where(func(p *node) bool { return p.link != nil && p.link.URL == "site."+p.name }) {
+		want := listed{p.name, !y.published(p, p)}
+		isOpen := y.asStranger(*p.link, "open", map[string]string{}, nil) == ""
+		if !slices.Contains(all, want) || isOpen == want.Paused {
+			y.t.Fatalf("the site %+v opens: %t; the list has %+v", want, isOpen, all)
+		}
+	}
+}
+
 func (y *year) checkNothingIsLost() {
+	y.checkSites()
 	for _, p := range y.pages {
 		y.open(y.ownerOf(p), p)
 		if p.trashed == nil {
@@ -82,6 +115,7 @@ func (y *year) checkNothingIsLost() {
 
 func (y *year) checkHistory(p *node) {
 	t, kept := y.texts[p], y.revisions(y.ownerOf(p), p)
+	y.checkLittleVanished(p, kept)
 	missing := maps.Clone(t.promised)
 	for _, version := range kept {
 		for _, word := range wordsIn(t.at(version)) {

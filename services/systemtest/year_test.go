@@ -67,7 +67,10 @@ func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 
 // requireRareEvents keeps the run of `make check` from passing because nothing was there to check.
 func (y *year) requireRareEvents() {
-	rare := []string{"restart", "drill", "leave", "the trash expires", "a credential expires", "a version is thinned"}
+	rare := []string{
+		"restart", "drill", "leave", "the trash expires", "a credential expires", "a version is thinned",
+		"type and delete in steps", "a site is taken over", "a hidden note keeps its parent from the trash",
+	}
 	for _, service := range []string{"user", "note"} {
 		for table, declaration := range tablesOf(service) {
 			if isAged(declaration) {
