@@ -40,7 +40,8 @@ func scopeOf(method, route string) string {
 	case within("/api/v1/admission"), within("/api/v1/invitations"), within("/api/v1/join-links"), within("/api/v1/audit"), route == "/api/v1/archive",
 		within("/api/v1/checks"), route == "/api/v1/second-factor", route == "/api/v1/connected-apps", (within("/api/v1/users") || within("/api/v1/groups")) && !reads:
 		return "admin"
-	case within("/api/v1/sites"), route == "/api/v1/backup":
+	case within("/api/v1/sites"), route == "/api/v1/backup",
+		within("/api/v1/users") && strings.HasSuffix(route, "/links"):
 		return "admin"
 	case reads:
 		return Read

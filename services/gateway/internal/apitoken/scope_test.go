@@ -37,6 +37,7 @@ func TestEveryOperationNeedsAScope(t *testing.T) {
 		"get /api/v1/notes/{id}/links": "read", "post /api/v1/notes/{id}/links": "write", "delete /api/v1/notes/{id}/links/{linkId}": "write",
 
 		"get /api/v1/notes/{id}/sites": "read", "get /api/v1/sites": "admin", "delete /api/v1/sites/{name}": "admin",
+		"get /api/v1/users/{userId}/links": "admin",
 	}
 	for _, o := range operations(openapi.User) {
 		if strings.Contains(o, "/api/v1/auth/") || strings.HasSuffix(o, "/api/v1/workspace") || strings.Contains(o, "/api/v1/links/") {

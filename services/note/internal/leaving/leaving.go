@@ -100,6 +100,7 @@ func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 // each changes the person's notes whose place p meets a condition, also under the lock. In it, $2 has the sites.
 func (l Leavers) each(ctx context.Context, in note.WorkspaceID, j Leave, condition string, do change.BranchCase) error {
 	who, sites := note.Actor{Workspace: in, Person: j.Person}, postgres.Array(postgres.IDs(j.Sites))
+	// PostgreSQL needs the type of $2 also if the condition does not use it.
 	matching := func(places string) string {
 		return `select p.note_id from scope_roles held, lateral (select * from places
 			where own(workspace_id) and scope_id = held.scope_id and ` + places + ` offset 0) p
@@ -108,12 +109,14 @@ where own(held.workspace_id) and held.principal_id = $1 and held.role = 4 and $2
 	}
 	return job.Repeat(ctx, func() (more bool, err error) {
 		ids, err := postgres.Get(ctx, l.DB, who.Workspace, func(tx *gorm.DB) ([]note.ID, error) {
-			return postgres.Rows(tx, postgres.Value[note.ID], matching("true")+` limit $3`, who.Person, sites, postgres.Batch)
+			next := matching("true") + ` limit $3`
+			return postgres.Rows(tx, postgres.Value[note.ID], next, who.Person, sites, postgres.Batch)
 		})
 		for _, id := range ids {
 			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 				again := matching("note_id = $3") + ` and held.scope_id = $4`
-				_, still, err := postgres.Row(tx, postgres.Value[note.ID], again, who.Person, sites, id, b.First().Scope)
+				args := []any{who.Person, sites, id, b.First().Scope}
+				_, still, err := postgres.Row(tx, postgres.Value[note.ID], again, args...)
 				if err != nil || !still {
 					return nil, err
 				}

@@ -202,7 +202,8 @@ func (l Links) Issued(ctx context.Context, by person.Actor, of person.ID) (links
 // Below returns the links of notes that also show those below, and all of the note itself, which may be empty.
 // The site of a deactivated person counts, because reactivating them resumes it without a look at its notes.
 func (l Links) Below(ctx context.Context, in tenant.ID, notes []string, itself string) ([]Link, error) {
-	return l.unexpired(ctx, in, "person_id is not null and note_id in ? and (below or note_id::text = ?)", notes, itself)
+	const condition = "person_id is not null and note_id in ? and (below or note_id::text = ?)"
+	return l.unexpired(ctx, in, condition, notes, itself)
 }
 
 // working is unexpired without the sites that have no active publisher.
