@@ -41,6 +41,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await ben.page.goto(here(link))
   await ben.signsUpHere()
   await owner.page.getByRole('button', { name: 'Revoke link' }).click()
+  await owner.page.getByRole('dialog').getByRole('button', { name: 'Revoke link' }).click()
   await owner.page.getByText('Invite a whole team with one link.').waitFor()
 
   await owner.page.goto('/')

@@ -46,6 +46,7 @@ describe('a public link', () => {
     await page.getByRole('heading', { name: 'Summer party' }).waitFor()
 
     await dialog.getByRole('button', { name: 'Revoke link' }).click()
+    await ann.page.getByRole('dialog', { name: 'Revoke this' }).getByRole('button', { name: 'Revoke link' }).click()
     await ann.page.getByText('The link is revoked.').first().waitFor()
     await page.reload()
     await page.getByRole('heading', { name: 'There is no note at this link' }).waitFor()

@@ -83,6 +83,7 @@ it.each(['', '/notes'])('an assistant connects by OAuth at "%s/mcp", works only 
   await page.locator('[data-test=app]').scrollIntoViewIfNeeded()
   if (!path) await ann.expectAccessibleInLightAndDark('connected apps')
   await page.getByRole('button', { name: 'Disconnect Helper' }).click()
+  await page.getByRole('dialog', { name: 'Disconnect Helper?' }).getByRole('button', { name: 'Disconnect' }).click()
   await eventually(() => expect(client.listTools()).rejects.toThrow(UnauthorizedError))
   await page.goto('about:blank')
 })

@@ -282,6 +282,7 @@ describe('API tokens', () => {
     await entry.scrollIntoViewIfNeeded()
     await ann.expectAccessibleInLightAndDark('settings with an API token')
     await entry.getByRole('button', { name: 'Revoke the token Nightly backup' }).click()
+    await ann.page.getByRole('dialog', { name: 'Revoke the token' }).getByRole('button', { name: 'Revoke' }).click()
     await ann.page.getByText('With an API token, a script can use Noteworks').waitFor()
     await eventually(async () => expect((await list()).status).toBe(401))
   })

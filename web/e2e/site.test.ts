@@ -119,6 +119,7 @@ it('an administrator publishes a tree as a site, and visitors read and search it
   await takeOver.click()
   await takeOver.waitFor({ state: 'detached' })
   await ann.page.getByRole('button', { name: 'Unpublish' }).click()
+  await ann.page.getByRole('dialog', { name: 'Unpublish' }).getByRole('button', { name: 'Unpublish' }).click()
   await ann.page.getByRole('button', { name: 'Publish as a site' }).waitFor()
   expect((await fetch(address)).status).toBe(404)
 })

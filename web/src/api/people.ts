@@ -37,6 +37,7 @@ import type {
   ScimToken,
   User,
   UserChange,
+  UserLinks,
   UserList,
   Workspace,
 } from './gen/user'
@@ -108,6 +109,8 @@ export function peopleApi(send: Send) {
     /** A page of people, by name. */
     list: ({ q, group }: PeopleFilter, cursor?: string, signal?: AbortSignal) =>
       send<UserList>('/api/v1/users', { query: { q: q || undefined, group, cursor }, signal }),
+    /** What ends or is paused when the person is deactivated. */
+    linksOf: (id: string, signal?: AbortSignal) => send<UserLinks>(`${at(id)}/links`, { signal }),
     deactivate: (id: string) => send<void>(`${at(id)}/deactivate`, { method: 'POST' }),
     reactivate: (id: string) => send<void>(`${at(id)}/reactivate`, { method: 'POST' }),
     /** Returns a code with which the person can replace a forgotten password. */

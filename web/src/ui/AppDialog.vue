@@ -31,7 +31,7 @@ watch(open, (is) => is && leaveMenu(), { immediate: true })
 <template>
   <DialogRoot v-model:open="open">
     <DialogPortal>
-      <DialogOverlay class="fixed inset-0 z-40 bg-[rgb(0_0_0/0.32)]" />
+      <DialogOverlay class="fixed inset-0 z-50 bg-[rgb(0_0_0/0.32)]" />
       <DialogContent
         class="float fixed inset-x-0 z-50 mx-auto flex w-[calc(100vw-2rem)] flex-col rounded-lg bg-raised shadow-float outline-none max-md:bottom-4"
         :class="

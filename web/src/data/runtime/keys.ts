@@ -53,6 +53,7 @@ export const keys = {
   groups: ['groups'] as const,
   invitations: ['invitations'] as const,
   sites: ['sites'] as const,
+  linksOf: (person: string) => ['sites', person] as const,
   joinLinks: ['join-links'] as const,
   admission: ['admission'] as const,
   backup: ['backup'] as const,

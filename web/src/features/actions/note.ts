@@ -13,6 +13,8 @@ import { useCurrentList } from '@/data/cache/currentList'
 import { useRuntime } from '@/data/runtime'
 import { useBulk } from './bulk'
 
+type Trashable = Pick<Note, 'id' | 'parentId' | 'hasChildren' | 'title' | 'owner'>
+
 /** Actions on a whole note. Each shows a message when it is done. */
 export function useNoteActions() {
   const { notes } = useRuntime()
@@ -38,9 +40,24 @@ export function useNoteActions() {
     })
   }
 
-  async function trash(note: Pick<Note, 'id' | 'parentId' | 'hasChildren'>): Promise<void> {
-    await editing.find(note.id)?.flush()
-    if (!(await attempt(() => notes.trash(note.id)))) return
+  /** Returns false, and says whom to ask, if there are notes below that the person cannot see. */
+  async function requestTrash({ id, title, owner }: Trashable): Promise<boolean> {
+    await editing.find(id)?.flush()
+    try {
+      await notes.trash(id)
+      return true
+    } catch (err) {
+      if (!(err instanceof ApiError) || err.code !== 'hidden-notes-below') throw err
+      const name = owner.name || t('common.someone')
+      notices.fail(t('note.hiddenBelow', { title: title || t('common.untitled'), name }))
+      return false
+    }
+  }
+
+  async function trash(note: Trashable): Promise<void> {
+    let went = false
+    await attempt(async () => (went = await requestTrash(note)))
+    if (!went) return
     cache.trash(note.id)
     const isOpen = router.currentRoute.value.params.id === note.id // going back must not lead into the trash
     const next = note.parentId ? { name: 'note', params: { id: note.parentId } } : currentList.location
@@ -52,11 +69,15 @@ export function useNoteActions() {
   async function trashAll(all: NoteItem[]): Promise<void> {
     const done: string[] = []
     await attempt(async () => {
-      await bulk(t('note.trash'), all.filter(({ parentId }) => !all.some((other) => other.id === parentId)), async ({ id }) => {
-        await editing.find(id)?.flush()
-        const went = await notes.trash(id).then(() => true, (err) => (err instanceof ApiError && err.status === 404 ? false : Promise.reject(err)))
-        if (went) done.unshift(id)
-        cache.trash(id)
+      const tops = all.filter(({ parentId }) => !all.some((other) => other.id === parentId))
+      await bulk(t('note.trash'), tops, async (note) => {
+        try {
+          if (!(await requestTrash(note))) return
+          done.unshift(note.id)
+        } catch (err) {
+          if (!(err instanceof ApiError) || err.status !== 404) throw err
+        }
+        cache.trash(note.id)
       })
     })
     const undo = () => attempt(() => bulk(t('note.restore'), done, async (id) => void cache.restore(id, entryOf(await notes.restore(id)))))

@@ -8,6 +8,7 @@ import { locale, t } from '@/i18n'
 import SlottedText from '@/i18n/SlottedText.vue'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
+import ConfirmButton from '@/ui/ConfirmButton.vue'
 import { shortDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useMinute } from '@/ui/minute'
@@ -33,12 +34,13 @@ const error = computed(() => (links.error.value instanceof ApiError ? links.erro
 const workspace = useWorkspace()
 const forbidden = computed(() => !!workspace.data.value?.publicLinksForbidden)
 
-const creator = ({ createdBy: { id, name } }: Link) => people.known(id) || name || t('common.someone')
+const creator = ({ createdBy: { id, name } }: Link) => (id && people.known(id)) || name || t('common.someone')
 const expired = ({ expiresAt }: Link) => !!expiresAt && Date.parse(expiresAt) <= Math.max(now.value, Date.now())
 
 /** Why a link shows nothing, or what limits it. */
 function limits(link: Link): string {
   if (forbidden.value) return t('links.forbidden')
+  if (link.paused && !link.createdBy.id) return t('sites.withoutPublisher')
   if (link.paused) return t('links.paused', { name: creator(link) })
   if (link.site) return t('links.withBelow')
   const all = link.role === 'commenter' ? [t('links.withComments')] : []
@@ -58,8 +60,8 @@ async function takeOver({ name }: Site) {
 }
 
 async function end({ id, site }: Link) {
-  if (await attempt(() => api.endLink(props.note.id, id))) notices.show(t(site ? 'sites.ended' : 'links.ended'))
-  await links.refetch()
+  await api.endLink(props.note.id, id).finally(() => void links.refetch())
+  notices.show(t(site ? 'sites.ended' : 'links.ended'))
 }
 </script>
 
@@ -80,10 +82,23 @@ async function end({ id, site }: Link) {
         <p v-if="limits(link)" class="text-s" :class="forbidden || link.paused || expired(link) ? 'text-danger' : 'text-muted'">{{ limits(link) }}</p>
         <SiteAddress v-if="link.site" :url="link.site.url">
           <AppButton v-if="canTakeOver(link)" @click="takeOver(link.site)">{{ $t('sites.takeOver') }}</AppButton>
-          <AppButton v-if="canShare" @click="end(link)">{{ $t('sites.end') }}</AppButton>
+          <ConfirmButton
+            v-if="canShare"
+            :label="$t('sites.end')"
+            :title="$t('sites.endTitle', { name: link.site.name })"
+            :body="$t('sites.endBody')"
+            :action="() => end(link)"
+          />
         </SiteAddress>
       </div>
-      <AppButton v-if="canShare && !link.site" class="max-md:ms-11" @click="end(link)">{{ $t('links.end') }}</AppButton>
+      <ConfirmButton
+        v-if="canShare && !link.site"
+        class="max-md:ms-11"
+        :label="$t('links.end')"
+        :title="$t('links.endTitle')"
+        :body="$t('links.endBody')"
+        :action="() => end(link)"
+      />
     </li>
   </ul>
 </template>

@@ -74,12 +74,11 @@ export function usePublicAbove(note: () => Note, enabled = () => true, refetchIn
 }
 
 /** All sites of the workspace, for administrators. */
-export function useSites(enabled = () => true) {
+export function useSites() {
   const { people } = useRuntime()
   return useQuery({
     queryKey: keys.sites,
     queryFn: ({ signal }) => people.sites(signal),
-    enabled: computed(enabled),
     staleTime: 0,
   })
 }

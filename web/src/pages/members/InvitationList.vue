@@ -6,7 +6,7 @@ import type { Invitation } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
-import { useAttempt } from '@/ui/attempt'
+import ConfirmButton from '@/ui/ConfirmButton.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { fullDate } from '@/ui/dates'
@@ -19,7 +19,6 @@ import InviteDialog from './InviteDialog.vue'
 const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
-const attempt = useAttempt()
 
 const list = useQuery({ queryKey: keys.invitations, queryFn: ({ signal }) => people.invitations(signal) })
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
@@ -40,8 +39,8 @@ function refocus(event: Event) {
 const refresh = () => client.invalidateQueries({ queryKey: keys.invitations })
 
 async function takeBack({ id, email }: Invitation) {
-  if (await attempt(() => people.uninvite(id))) notices.show(t('invitations.takenBack', { email }))
-  await refresh()
+  await people.uninvite(id).finally(() => void refresh())
+  notices.show(t('invitations.takenBack', { email }))
 }
 </script>
 
@@ -65,7 +64,13 @@ async function takeBack({ id, email }: Invitation) {
             <time :datetime="invitation.expiresAt">{{ $t('invitations.ends', { when: fullDate(invitation.expiresAt, locale) }) }}</time>
           </p>
         </div>
-        <AppButton :aria-label="$t('invitations.takeBackOf', { email: invitation.email })" @click="takeBack(invitation)">{{ $t('invitations.takeBack') }}</AppButton>
+        <ConfirmButton
+          :aria-label="$t('invitations.takeBackOf', { email: invitation.email })"
+          :label="$t('invitations.takeBack')"
+          :title="$t('invitations.takeBackTitle', { email: invitation.email })"
+          :body="$t('invitations.takeBackBody')"
+          :action="() => takeBack(invitation)"
+        />
       </li>
     </ul>
     <InviteDialog v-model:open="inviting" @invited="refresh" @closed="refocus" />

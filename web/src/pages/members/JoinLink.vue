@@ -5,7 +5,7 @@ import type { JoinLinkWithCode } from '@/api/gen/user'
 import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
-import { useAttempt } from '@/ui/attempt'
+import ConfirmButton from '@/ui/ConfirmButton.vue'
 import { fullDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -18,7 +18,6 @@ import { useSubmit } from '@/ui/submit'
 
 const { people } = useRuntime()
 const { linkFor } = useAdmission()
-const attempt = useAttempt()
 const notices = useNotices()
 
 const list = useQuery({ queryKey: keys.joinLinks, queryFn: ({ signal }) => people.joinLinks(signal) })
@@ -39,8 +38,8 @@ const create = () =>
   })
 
 async function end(id: string) {
-  if (await attempt(() => people.endJoinLink(id))) notices.show(t('joinLink.ended'))
-  await list.refetch()
+  await people.endJoinLink(id).finally(() => void list.refetch())
+  notices.show(t('joinLink.ended'))
 }
 </script>
 
@@ -48,7 +47,13 @@ async function end(id: string) {
   <section class="mb-8" aria-labelledby="join-link">
     <div class="flex min-h-10 flex-wrap items-center gap-2">
       <h2 id="join-link" class="me-auto text-l font-semibold">{{ $t('joinLink.title') }}</h2>
-      <AppButton v-if="current" @click="end(current.id)">{{ $t('links.end') }}</AppButton>
+      <ConfirmButton
+        v-if="current"
+        :label="$t('links.end')"
+        :title="$t('links.endTitle')"
+        :body="$t('links.endBody')"
+        :action="() => end(current!.id)"
+      />
       <AppButton @click="open = true">{{ $t(current ? 'joinLink.replace' : 'joinLink.create') }}</AppButton>
     </div>
     <ErrorNote v-if="list.error.value" class="mt-3" :error="apiErrorOf(list.error.value)" :title="$t('error.title.load')" :retry="list.refetch" />

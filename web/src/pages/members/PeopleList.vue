@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useQueryClient } from '@tanstack/vue-query'
+import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, watch, watchEffect } from 'vue'
 import type { PasswordResetCode, User } from '@/api/gen/user'
 import { type Key, t } from '@/i18n'
@@ -16,8 +16,8 @@ import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
 import GuestDays from '@/features/sharing/GuestDays.vue'
-import { useSites } from '@/features/sharing/queries'
 import { type Action, actions, type Choices } from './actions'
+import { endsLinks, publicConsequences } from './consequences'
 import { filters, type Filter } from './filters'
 import InviteDialog from './InviteDialog.vue'
 import MemberPicker from './MemberPicker.vue'
@@ -48,8 +48,12 @@ const asking = ref(false)
 const question = ref<{ action: Action; person: User }>()
 const chosen = ref<Choices>({ successor: '', days: 30 })
 const needsSuccessor = computed(() => question.value?.action === 'leave' || question.value?.action === 'hand-over')
-const endsSites = computed(() => ['deactivate', 'leave', 'delete'].includes(question.value?.action ?? ''))
-const sites = useSites(() => asking.value && endsSites.value)
+const theirLinks = useQuery({
+  queryKey: computed(() => keys.linksOf(question.value?.person.id ?? '')),
+  queryFn: ({ signal }) => people.linksOf(question.value!.person.id, signal),
+  enabled: computed(() => asking.value && endsLinks(question.value?.action)),
+  staleTime: 0,
+})
 const resetting = ref(false)
 const reset = ref<{ person: User; made: PasswordResetCode }>()
 
@@ -67,12 +71,9 @@ async function choose(action: Action, person: User) {
   }
 }
 
-function consequences(action: Action, { id, name }: User): string {
+function consequences(action: Action, { name }: User): string {
   const body = t(`members.do.${action}.body` as Key, { name })
-  if (!endsSites.value) return body
-  const theirs = sites.data.value?.filter(({ createdBy }) => createdBy.id === id).map((site) => site.name)
-  if (!theirs) return `${body} ${t('sites.endWithPerson')}`
-  return theirs.length ? `${body} ${t('sites.endWithNames', { names: theirs.join(', ') })}` : body
+  return [body, ...publicConsequences(action, theirLinks.data.value)].join(' ')
 }
 
 async function run(action: Action, person: User) {

@@ -3,8 +3,7 @@ import { useQuery } from '@tanstack/vue-query'
 import { appsApi } from '@/api/apps'
 import type { App } from '@/api/gen/user'
 import { t } from '@/i18n'
-import AppButton from '@/ui/AppButton.vue'
-import { useAttempt } from '@/ui/attempt'
+import ConfirmButton from '@/ui/ConfirmButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
@@ -16,13 +15,12 @@ import { keys } from '@/data/runtime/keys'
 const { send, people } = useRuntime()
 const api = appsApi(send)
 const notices = useNotices()
-const attempt = useAttempt()
 const list = useQuery({ queryKey: keys.apps, queryFn: ({ signal }) => api.list(signal), staleTime: 0 })
 const have = list.data
 
 async function end({ id, name }: App) {
-  if (await attempt(() => people.endToken(id))) notices.show(t('apps.ended', { name }))
-  await list.refetch()
+  await people.endToken(id).finally(() => void list.refetch())
+  notices.show(t('apps.ended', { name }))
 }
 </script>
 
@@ -47,7 +45,13 @@ async function end({ id, name }: App) {
               <template v-else>{{ $t('tokens.unused') }}</template>
             </p>
           </div>
-          <AppButton :aria-label="$t('apps.endOf', { name: app.name })" @click="end(app)">{{ $t('apps.end') }}</AppButton>
+          <ConfirmButton
+            :aria-label="$t('apps.endOf', { name: app.name })"
+            :label="$t('apps.end')"
+            :title="$t('apps.endTitle', { name: app.name })"
+            :body="$t('apps.endBody')"
+            :action="() => end(app)"
+          />
         </li>
       </ul>
     </template>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { useQueryClient } from '@tanstack/vue-query'
-import { ref } from 'vue'
+import type { ManagedSite } from '@/api/gen/user'
 import { t } from '@/i18n'
-import AppButton from '@/ui/AppButton.vue'
-import ConfirmDialog from '@/ui/ConfirmDialog.vue'
+import ConfirmButton from '@/ui/ConfirmButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
@@ -15,17 +14,19 @@ const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
 const { data: sites, error, refetch } = useSites()
-const chosen = ref('')
-const asking = ref(false)
 
-function ask(name: string) {
-  chosen.value = name
-  asking.value = true
+function refresh(): void {
+  client.removeQueries({ queryKey: ['links'] })
+  void refetch()
 }
 
-async function end() {
-  await people.endSite(chosen.value).finally(refetch)
-  client.removeQueries({ queryKey: ['links'] })
+async function takeOver({ noteId, name }: ManagedSite) {
+  await people.publishSite(noteId!, name).finally(refresh)
+  notices.show(t('sites.takenOver'))
+}
+
+async function end({ name }: ManagedSite) {
+  await people.endSite(name).finally(refresh)
   notices.show(t('sites.ended'))
 }
 </script>
@@ -40,27 +41,38 @@ async function end() {
       <li
         v-for="site in sites"
         :key="site.name"
-        class="flex items-center gap-3 border-b border-line py-3"
+        class="flex flex-wrap items-center gap-3 border-b border-line py-3"
         data-test="site"
       >
-        <div class="min-w-0 flex-1 wrap-anywhere">
+        <div class="min-w-48 flex-1 wrap-anywhere">
           <a :href="site.url" target="_blank" rel="noopener" class="touch flex items-center text-accent underline">{{
             site.url
           }}</a>
-          <p class="text-s text-muted">{{ $t('sites.by', { name: site.createdBy.name, count: site.visits }) }}</p>
-          <p v-if="site.paused" class="text-s text-muted">{{ $t('sites.paused') }}</p>
+          <p class="text-s text-muted">
+            {{ $t('sites.by', { name: site.createdBy.name || $t('common.someone'), count: site.visits }) }}
+          </p>
+          <p v-if="site.paused" class="text-s text-muted">
+            {{ $t(site.createdBy.id ? 'sites.paused' : 'sites.withoutPublisher') }}
+            <template v-if="!site.noteId">{{ $t('sites.askToEdit') }}</template>
+          </p>
         </div>
-        <AppButton :aria-label="$t('sites.endOf', { name: site.name })" @click="ask(site.name)">{{
-          $t('sites.end')
-        }}</AppButton>
+        <ConfirmButton
+          v-if="site.paused && site.noteId"
+          harmless
+          :aria-label="$t('sites.takeOverOf', { name: site.name })"
+          :label="$t('sites.takeOver')"
+          :title="$t('sites.takeOverTitle', { name: site.name })"
+          :body="$t('sites.warning')"
+          :action="() => takeOver(site)"
+        />
+        <ConfirmButton
+          :aria-label="$t('sites.endOf', { name: site.name })"
+          :label="$t('sites.end')"
+          :title="$t('sites.endTitle', { name: site.name })"
+          :body="$t('sites.endBody')"
+          :action="() => end(site)"
+        />
       </li>
     </ul>
-    <ConfirmDialog
-      v-model:open="asking"
-      :title="$t('sites.endTitle', { name: chosen })"
-      :body="$t('sites.endBody')"
-      :confirm="$t('sites.end')"
-      :action="end"
-    />
   </section>
 </template>

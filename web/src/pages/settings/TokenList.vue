@@ -7,7 +7,7 @@ import type { ApiToken } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
-import { useAttempt } from '@/ui/attempt'
+import ConfirmButton from '@/ui/ConfirmButton.vue'
 import { fullDate } from '@/ui/dates'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -23,7 +23,6 @@ import TokenDialog from './TokenDialog.vue'
 const { people, notes } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
-const attempt = useAttempt()
 const now = useMinute()
 
 const list = useQuery({ queryKey: keys.tokens, queryFn: ({ signal }) => people.tokens(signal), staleTime: 0 })
@@ -55,8 +54,8 @@ function refocus(event: Event) {
 const refresh = () => client.invalidateQueries({ queryKey: keys.tokens })
 
 async function end({ id, name }: ApiToken) {
-  if (await attempt(() => people.endToken(id))) notices.show(t('tokens.ended', { name }))
-  await refresh()
+  await people.endToken(id).finally(() => void refresh())
+  notices.show(t('tokens.ended', { name }))
 }
 </script>
 
@@ -87,7 +86,13 @@ async function end({ id, name }: ApiToken) {
             <time :datetime="token.expiresAt">{{ $t(expired(token) ? 'tokens.expired' : 'invitations.ends', { when: fullDate(token.expiresAt, locale) }) }}</time>
           </p>
         </div>
-        <AppButton :aria-label="$t('tokens.endOf', { name: token.name })" @click="end(token)">{{ $t('tokens.end') }}</AppButton>
+        <ConfirmButton
+          :aria-label="$t('tokens.endOf', { name: token.name })"
+          :label="$t('tokens.end')"
+          :title="$t('tokens.endTitle', { name: token.name })"
+          :body="$t('tokens.endBody')"
+          :action="() => end(token)"
+        />
       </li>
     </ul>
     <TokenDialog v-model:open="creating" @created="refresh" @closed="refocus" />
