@@ -34,6 +34,11 @@ async function deleteAll() {
   await removeThread(props.thread.id)
   if (failure.value) throw failure.value
 }
+const deletingOne = ref(false)
+async function deleteOne() {
+  await removeComment(props.thread.id, props.comment.id)
+  if (failure.value) throw failure.value
+}
 
 async function save() {
   const saved = await change((api, id) => api.changeComment(id, props.thread.id, props.comment.id, changed.value!))
@@ -60,7 +65,11 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
         <DropdownMenuPortal>
           <DropdownMenuContent align="end" :side-offset="4" class="float z-60 w-40 rounded-lg bg-raised p-1 shadow-float outline-none">
             <DropdownMenuItem v-if="isMine" class="row menu-item" @select="changed = comment.body">{{ $t('common.edit') }}</DropdownMenuItem>
-            <DropdownMenuItem v-if="!(isFirst && thread.replacement !== undefined)" class="row menu-item text-danger" @select="removeComment(thread.id, comment.id)">{{ $t('comments.delete') }}</DropdownMenuItem>
+            <DropdownMenuItem
+              v-if="!(isFirst && thread.replacement !== undefined)"
+              class="row menu-item text-danger"
+              @select="deletingOne = true"
+            >{{ $t('comments.delete') }}</DropdownMenuItem>
             <DropdownMenuItem v-if="canDeleteAll" class="row menu-item text-danger" @select="deleting = true">{{ $t('comments.deleteThread') }}</DropdownMenuItem>
           </DropdownMenuContent>
         </DropdownMenuPortal>
@@ -81,8 +90,16 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
     <template v-else>
       <MarkdownView v-if="comment.body" class="comment-body" :source="comment.body" :label="$t('comments.by', { name })" />
       <ReactionBar :reactions="comment.reactions" :me="me" :can-react="canComment" @react="react" />
-      <ErrorNote v-if="failure && !deleting" :error="failure" />
+      <ErrorNote v-if="failure && !deleting && !deletingOne" :error="failure" />
     </template>
+    <ConfirmDialog
+      v-if="canDelete"
+      v-model:open="deletingOne"
+      :title="$t('comments.deleteOneTitle')"
+      :body="$t('comments.deleteOneBody')"
+      :confirm="$t('comments.delete')"
+      :action="deleteOne"
+    />
     <ConfirmDialog
       v-if="canDeleteAll"
       v-model:open="deleting"

@@ -25,14 +25,21 @@ const anchors = useAnchors(props.session, () => query.data.value)
 const error = computed(() => (query.error.value instanceof ApiError ? query.error.value : undefined))
 const canComment = computed(() => props.note.role !== 'viewer')
 const draft = computed(() => (canComment.value ? comments.draftOf(props.note.id) : undefined))
+/** The new thread that is being written, and then those that are set aside. */
+const forms = computed(() => [
+  ...(draft.value ? [{ thread: newThread, draft: draft.value }] : []),
+  ...comments.setAside(props.note.id),
+])
 
-function anchorDraft() {
+function anchorDrafts() {
   const { isTextSaved, doc, version } = props.session
-  if (!draft.value || !lacksAnchor(draft.value) || !isTextSaved) return
-  comments.keep(props.note.id, newThread, anchored(draft.value, doc.toString(), version))
+  for (const { thread, draft } of forms.value) {
+    if (!isTextSaved || !lacksAnchor(draft)) continue
+    comments.keep(props.note.id, thread, anchored(draft, doc.toString(), version))
+  }
 }
-anchorDraft()
-onScopeDispose(props.session.listen({ changed: anchorDraft }))
+anchorDrafts()
+onScopeDispose(props.session.listen({ changed: anchorDrafts }))
 
 const isGone = (thread: Thread) => (void anchors.news.value, thread.replacement === undefined ? anchors.isGone(thread) : anchors.isOutdated(thread))
 /** Threads about the whole note come first, then the others in the order of the text. */
@@ -66,8 +73,8 @@ function move(event: KeyboardEvent) {
   event.preventDefault()
   threads[at + step]?.focus()
 }
-async function close() {
-  comments.keep(props.note.id, newThread, undefined)
+async function close(thread: string) {
+  comments.discard(props.note.id, thread)
   await nextTick()
   list.value?.querySelector<HTMLElement>('button')?.focus()
 }
@@ -75,12 +82,24 @@ async function close() {
 
 <template>
   <div ref="list" class="flex flex-col gap-3 p-3" @keydown="move">
-    <component :is="draft.replacement === undefined ? NewThread : NewSuggestion" v-if="draft" :key="comments.begun" :note="note" :draft="draft" @close="close" />
+    <component
+      :is="form.draft.replacement === undefined ? NewThread : NewSuggestion"
+      v-for="form in forms"
+      :key="form.thread === newThread ? comments.begun : form.thread"
+      :note="note"
+      :draft-key="form.thread"
+      :draft="form.draft"
+      @close="close(form.thread)"
+    />
     <p v-if="draft && lacksAnchor(draft)" role="status" class="text-s text-muted">{{ $t('comments.textFirst') }}</p>
     <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="query.refetch" />
     <SkeletonLines v-else-if="query.isPending.value" :rows="3" />
     <template v-else>
-      <EmptyState v-if="!sorted.length && !draft" :icon="MessageSquare" :text="$t(canComment ? 'comments.empty' : 'comments.none')">
+      <EmptyState
+        v-if="!sorted.length && !forms.length"
+        :icon="MessageSquare"
+        :text="$t(canComment ? 'comments.empty' : 'comments.none')"
+      >
         <AppButton v-if="canComment" @click="comments.begin(note.id)">{{ $t('comments.onNote') }}</AppButton>
       </EmptyState>
       <AppButton v-else-if="canComment && !draft" @click="comments.begin(note.id)">

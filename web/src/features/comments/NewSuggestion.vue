@@ -10,12 +10,15 @@ import { type CommentDraft, newThread, useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
 import { markAround } from './suggestions'
 
-const props = defineProps<{ note: Note; draft: CommentDraft }>()
+const props = defineProps<{ note: Note; draftKey: string; draft: CommentDraft }>()
 const emit = defineEmits<{ close: [] }>()
 const comments = useComments()
 const actions = useThreadActions(() => props.note.id)
 const part = (name: 'body' | 'replacement') =>
-  computed({ get: () => props.draft[name] ?? '', set: (text) => comments.keep(props.note.id, newThread, { ...props.draft, [name]: text, waits: undefined }) })
+  computed({
+    get: () => props.draft[name] ?? '',
+    set: (text) => comments.keep(props.note.id, props.draftKey, { ...props.draft, [name]: text, waits: undefined }),
+  })
 const [body, replacement] = [part('body'), part('replacement')]
 /** The field lacks the marks around the words, and its text gets them back. */
 const mark = markAround(props.draft.quote ?? '')
@@ -29,7 +32,7 @@ const ready = computed(() => replacement.value !== props.draft.quote)
 async function send() {
   const { id } = props.draft
   if (!ready.value || lacksAnchor(props.draft)) return
-  if (await actions.send(newThread, props.draft)) comments.choose(id)
+  if (await actions.send(props.draftKey, props.draft)) comments.choose(id)
 }
 function press(event: KeyboardEvent) {
   if (isForInputMethod(event)) return
@@ -42,6 +45,7 @@ function press(event: KeyboardEvent) {
 
 const field = useTemplateRef('field')
 onMounted(() => {
+  if (props.draftKey !== newThread) return
   field.value?.focus()
   field.value?.select()
 })

@@ -8,11 +8,11 @@ import CommentForm from './CommentForm.vue'
 import { lacksAnchor } from './draft'
 import { type CommentDraft, newThread, useComments } from './store'
 
-const props = defineProps<{ note: Note; draft: CommentDraft }>()
+const props = defineProps<{ note: Note; draftKey: string; draft: CommentDraft }>()
 const emit = defineEmits<{ close: [] }>()
 const comments = useComments()
 const actions = useThreadActions(() => props.note.id)
-const keep = (draft?: CommentDraft) => comments.keep(props.note.id, newThread, draft)
+const keep = (draft?: CommentDraft) => comments.keep(props.note.id, props.draftKey, draft)
 const body = computed({ get: () => props.draft.body, set: (text) => keep({ ...props.draft, body: text, waits: undefined }) })
 
 /** The server cannot find the words any more. The next attempt is about the whole note. */
@@ -20,7 +20,7 @@ const lost = ['words-gone', 'changes-gone', 'invalid-anchor']
 
 async function send() {
   const { id, body } = props.draft
-  if (await actions.send(newThread, props.draft)) comments.choose(id)
+  if (await actions.send(props.draftKey, props.draft)) comments.choose(id)
   else if (lost.includes(actions.failure.value?.code ?? '')) keep({ id: randomUUID(), body })
 }
 </script>
@@ -33,7 +33,7 @@ async function send() {
     <CommentForm
       v-model="body"
       :note="note"
-      focused
+      :focused="draftKey === newThread"
       is-draft
       :label="$t('comments.new')"
       :submit="$t('comments.comment')"

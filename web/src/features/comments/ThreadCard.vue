@@ -58,9 +58,10 @@ async function send() {
 }
 watch(draft, (now, before) => {
   if (!now && before?.waits) replying.value = false // it was sent meanwhile
+  if (now) replying.value = true // discarding it was undone
 })
 function cancel() {
-  draft.value = undefined
+  comments.discard(props.note.id, props.thread.id)
   replying.value = false
   card.value?.focus()
 }

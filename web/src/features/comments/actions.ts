@@ -108,11 +108,12 @@ export function useThreadActions(noteId: () => string) {
 
   /** Sends a comment. Without a connection it stays, and is sent later. */
   async function send(thread: string, draft: CommentDraft): Promise<boolean> {
-    const sent = await change((api, note) => post(api, note, thread, draft))
-    if (sent) comments.keep(noteId(), thread, undefined)
+    const note = noteId()
+    const sent = await change((api) => post(api, note, thread, draft))
+    if (sent) comments.remove(note, thread, draft)
     else if (failure.value?.status === 0) {
       failure.value = undefined
-      comments.keep(noteId(), thread, { ...draft, waits: true })
+      comments.queue(note, thread, draft)
     }
     return sent
   }

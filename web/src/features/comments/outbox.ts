@@ -6,11 +6,13 @@ import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import { useLive } from '@/data/live/store'
 import { useRuntime } from '@/data/runtime'
-import { type CommentDraft, newThread, useComments } from './store'
+import { type CommentDraft, isNewThread, useComments } from './store'
 
 /** Sends a comment. It may have arrived before, without an answer, and have been changed since. */
 export async function post(api: NotesApi, note: string, thread: string, { id, body, anchor, replacement }: CommentDraft): Promise<Thread> {
-  const answer = thread === newThread ? await api.startThread(note, { id, body: body.trim() && body, anchor, replacement }) : await api.reply(note, thread, { id, body })
+  const answer = isNewThread(thread)
+    ? await api.startThread(note, { id, body: body.trim() && body, anchor, replacement })
+    : await api.reply(note, thread, { id, body })
   const arrived = answer.comments.find((one) => one.id === id)
   return arrived && body.trim() && arrived.body !== body ? api.changeComment(note, answer.id, id, body) : answer
 }
@@ -23,13 +25,17 @@ export function useCommentOutbox(): void {
   const notices = useNotices()
 
   async function send() {
-    for (const { note, thread, draft } of comments.waiting()) {
+    for (const { note, thread } of comments.waiting()) {
+      // While a request runs, the person may change or discard any draft.
+      const draft = comments.draftOf(note, thread)
+      if (!draft?.waits) continue
+      const isUnchanged = () => JSON.stringify(comments.draftOf(note, thread)) === JSON.stringify(draft)
       try {
         await post(notes, note, thread, draft)
-        comments.keep(note, thread, undefined)
+        if (isUnchanged()) comments.remove(note, thread, draft)
       } catch (err) {
         if (apiErrorOf(err).temporary) return
-        comments.keep(note, thread, { ...draft, waits: undefined })
+        if (isUnchanged()) comments.keep(note, thread, { ...draft, waits: undefined })
         notices.fail(t('comments.refused'))
       }
     }

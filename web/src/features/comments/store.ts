@@ -2,7 +2,9 @@ import { defineStore } from 'pinia'
 import { reactive, ref } from 'vue'
 import type { TextRange } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
+import { t } from '@/i18n'
 import { usePhone } from '@/ui/media'
+import { useNotices } from '@/ui/notices'
 import { useSession } from '@/data/session/store'
 import { useModes } from '../layout/modes'
 import { asComment, typedReplacement } from './draft'
@@ -26,10 +28,16 @@ export interface CommentDraft {
 /** The key of a new thread's draft; that of a reply is its thread's id. */
 export const newThread = 'new'
 
+/** The key of a new thread's draft that is set aside, so that the next one can begin. */
+const asideKey = ({ id }: CommentDraft) => `${newThread}-${id}`
+
+export const isNewThread = (key: string): boolean => key.startsWith(newThread)
+
 /** Which thread is chosen, and comments that this person is writing. They stay on the device. */
 export const useComments = defineStore('comments', () => {
   const modes = useModes()
   const session = useSession()
+  const notices = useNotices()
   const phone = usePhone()
   const active = ref<string>()
   /** The text has to show the words of the active thread, or of the draft. It resets this when it has found them. */
@@ -58,18 +66,54 @@ export const useComments = defineStore('comments', () => {
     }
   }
 
-  /** The drafts that wait for a connection, also those of earlier visits. */
-  function waiting(): { note: string; thread: string; draft: CommentDraft }[] {
-    const all = new Set([...drafts.keys(), ...Object.keys(localStorage)])
-    return [...all].filter((key) => key.startsWith(ours())).flatMap((key) => {
+  /** Removes a draft that was sent, unless another one has taken its place meanwhile. */
+  function remove(note: string, thread: string, { id }: CommentDraft): void {
+    if (draftOf(note, thread)?.id === id) keep(note, thread, undefined)
+  }
+
+  /** Lets a draft wait for a connection. A new thread gets a key of its own, where the next one cannot replace it. */
+  function queue(note: string, thread: string, draft: CommentDraft): void {
+    remove(note, thread, draft)
+    keep(note, isNewThread(thread) ? asideKey(draft) : thread, { ...draft, waits: true })
+  }
+
+  /** Removes a draft, and offers to undo that if the person has written something. */
+  function discard(note: string, thread: string): void {
+    const draft = draftOf(note, thread)
+    keep(note, thread, undefined)
+    if (!draft || !asComment(draft)) return
+    notices.show(t('comments.discarded'), { label: t('note.undo'), run: () => bringBack(note, thread, draft) })
+  }
+
+  function bringBack(note: string, thread: string, draft: CommentDraft): void {
+    const back = { ...draft, waits: undefined }
+    const later = draftOf(note, thread)
+    if (!later) keep(note, thread, back)
+    else if (isNewThread(thread)) keep(note, asideKey(back), back)
+    else keep(note, thread, { ...later, body: `${back.body}\n\n${later.body}` })
+  }
+
+  /** All drafts, also those of earlier visits. */
+  function all(): { note: string; thread: string; draft: CommentDraft }[] {
+    const keys = new Set([...drafts.keys(), ...Object.keys(localStorage)])
+    return [...keys].filter((key) => key.startsWith(ours())).flatMap((key) => {
       const [note = '', thread = ''] = key.slice(ours().length).split(':')
       const draft = draftOf(note, thread)
-      return draft?.waits ? [{ note, thread, draft }] : []
+      return draft ? [{ note, thread, draft }] : []
     })
   }
 
+  /** The drafts that wait for a connection. */
+  const waiting = () => all().filter(({ draft }) => draft.waits)
+
+  /** The drafts of a note's new threads that are set aside: they wait, or were refused. */
+  const setAside = (note: string) =>
+    all().filter((one) => one.note === note && one.thread !== newThread && isNewThread(one.thread))
+
   /** Begins a thread about words of a note, or about the whole note, with the text written so far. */
   function begin(note: string, about: Omit<CommentDraft, 'id' | 'body'> = {}): void {
+    const promised = draftOf(note)
+    if (promised?.waits) queue(note, newThread, promised) // of release 0.8.0
     const earlier = draftOf(note)
     const written =
       about.replacement === undefined
@@ -99,7 +143,7 @@ export const useComments = defineStore('comments', () => {
     wantsWords.value = true
   }
 
-  return { active, wantsWords, begun, draftOf, keep, waiting, begin, open, choose }
+  return { active, wantsWords, begun, draftOf, keep, remove, queue, discard, waiting, setAside, begin, open, choose }
 })
 
 function stored(key: string): CommentDraft | undefined {
