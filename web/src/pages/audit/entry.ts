@@ -14,7 +14,7 @@ export const actions = [
   'invitation.created', 'invitation.deleted',
   'group.created', 'group.changed', 'group.deleted', 'member.added', 'member.removed',
   'token.created', 'token.ended', 'workspace.created', 'workspace.changed', 'audit.downloaded',
-  'archive.downloaded', 'archive.failed',
+  'archive.downloaded', 'archive.failed', 'archive.restored',
 ] as const
 
 export type Action = (typeof actions)[number]
