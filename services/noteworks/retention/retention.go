@@ -75,8 +75,10 @@ type Policy struct {
 // all includes newest. Store the holds first.
 func Plan(all []Archive, newest Archive, p Policy) (hold, expired []Archive) {
 	own := []string{"", newest.Installation}
-	if !Alternate(all, newest, newest.Installation) { // otherwise the original still runs, and this is a copy
-		own = append(own, p.RecoveredFrom...)
+	for _, origin := range p.RecoveredFrom {
+		if hasStopped(origin, all, newest) {
+			own = append(own, origin)
+		}
 	}
 	counted := slices.DeleteFunc(slices.Clone(all), func(a Archive) bool {
 		isOwn := p.Private || slices.Contains(own, a.Installation)
@@ -99,6 +101,19 @@ func Plan(all []Archive, newest Archive, p Policy) (hold, expired []Archive) {
 		return hold, nil
 	}
 	return hold, expired
+}
+
+// hasStopped reports whether an installation has written nothing since the first archive of the one that wrote
+// newest, which a recovery leaves for good. Otherwise it still runs, and newest is a copy's.
+func hasStopped(installation string, all []Archive, newest Archive) bool {
+	first := newest.Time
+	for _, a := range all {
+		if a.Installation == newest.Installation && a.Time.Before(first) {
+			first = a.Time
+		}
+	}
+	isLater := func(a Archive) bool { return a.Installation == installation && a.Time.After(first) }
+	return !slices.ContainsFunc(all, isLater)
 }
 
 // Alternate reports whether an installation has written an archive of the data of newest both before and after

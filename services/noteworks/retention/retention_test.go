@@ -85,6 +85,7 @@ func TestABackupDeletesOnlyArchivesOfItsOwnKindAndInstallation(t *testing.T) {
 		"a command that knows no installation":   {"A - -", Policy{}, []int{2}},
 		"recovered from a lost installation":     {"C A B B", recovered, []int{3, 2}},
 		"recovered from one that goes on":        {"A B A B", recovered, []int{2}},
+		"and has done so for over a month":       {"B*" + strings.Repeat(" -*", 40) + " A B", recovered, nil},
 		"a folder that was copied with the data": {"A* B*", Policy{Private: true}, []int{1}},
 	} {
 		all := folder(c.days)
