@@ -45,14 +45,23 @@ function meet(text: Text, own: Part, other: Part): boolean {
 
 /**
  * Whether a step brings back text that must not stay lost because of a change next to it: several lines, or several
- * words where somebody has only inserted. A single word must not grow together with theirs, as 100 and 120 would.
+ * words where somebody has only inserted. A single word or a number must not grow together with theirs.
  */
 function restoresBeside(own: Part, other: Part): boolean {
   const restored = own.inserted.toString()
   if (own.inserted.lines > 1 && restored.trim()) return true
   const areInsertions = own.from === own.to && other.from === other.to
-  return areInsertions && [...restored.matchAll(word)].length > 1
+  const typed = other.inserted.toString()
+  return areInsertions && hasSeveralWords(restored) && !digitsMeet(restored, typed) && !digitsMeet(typed, restored)
 }
+
+/** Also in scripts without spaces. */
+function hasSeveralWords(text: string): boolean {
+  const segments = new Intl.Segmenter(undefined, { granularity: 'word' }).segment(text)
+  return [...segments].filter(({ isWordLike }) => isWordLike).length > 1
+}
+
+const digitsMeet = (left: string, right: string) => /\p{N}$/u.test(left) && /^\p{N}/u.test(right)
 
 /** The text of a part before and after its change. */
 const variantsOf = (text: Text, { from, to, inserted }: Part) => [text.sliceString(from, to), inserted.toString()]

@@ -49,6 +49,7 @@ it.each([
   ['the middle of a new sentence', ['Hi.', 'Hi. We will pay.'], 'Hi. We will not pay.'],
   ['the place of a deleted digit', ['Pay 150 EUR', 'Pay 10 EUR'], 'Pay 120 EUR'],
   ['the figure that would grow together with a deleted one', ['Pay 100', 'Pay '], 'Pay 120'],
+  ['the figure before deleted words that begin with one', ['Pay 100 EUR now', 'Pay '], 'Pay 120'],
   ['the word after a deleted one', ['We do not pay', 'We do pay'], 'We do sell'],
   ['the words around a deletion', ['We do not pay', 'We do pay'], 'We'],
 ])('stops where somebody has changed %s', (_, texts, now) => {
@@ -77,6 +78,7 @@ it.each([
   ['a letter at the next paragraph', 'One\n\nTwo\n\nSix', 'One\n\nSix', 'One\n\nxSix', /Two\n\n/],
   ['a letter where a sentence was', 'Hi. We will pay', 'Hi. ', 'Hi. x', /We will pay/],
   ['a word where a word was', 'Ask Tom now', 'Ask now', 'Ask Max now', /Tom /],
+  ['a letter where a Japanese clause was', '晴れ。明日は雨が降る', '晴れ。', '晴れ。あ', /明日は雨が降る/],
   ['a sign where a Japanese sentence was', '晴れ。明日は雨。', '晴れ。', '晴れ。！', /明日は雨。/],
 ])('undoes a deletion when somebody has inserted %s', (_, text, deleted, now, restored) => {
   for (const [how, arrive] of Object.entries(arrivals)) {
