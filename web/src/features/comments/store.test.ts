@@ -70,3 +70,22 @@ it('discarding a comment can be undone, also after the next one has begun', () =
   notices.shown[0]!.action!.run()
   expect([comments.setAside('note')[0]?.draft.body, comments.draftOf('note')?.body]).toEqual(['first', 'second'])
 })
+
+it('does not send a comment that was discarded while its request hung', async () => {
+  const { comments, write, send, waiting } = tab()
+  write('oops')
+  const sent = send()
+  comments.discard('note', newThread)
+  await sent
+  expect(waiting()).toEqual([])
+})
+
+it('does not send a comment that another tab has discarded', async () => {
+  const [one, other] = [tab(), tab()]
+  one.write('oops')
+  await one.send()
+  const { thread } = other.comments.setAside('note')[0]!
+  other.comments.discard('note', thread)
+  dispatchEvent(new StorageEvent('storage', { key: `nw-comment:ann:note:${thread}` }))
+  expect(one.waiting()).toEqual([])
+})

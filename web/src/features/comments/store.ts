@@ -45,8 +45,15 @@ export const useComments = defineStore('comments', () => {
   /** Counts up when a new thread begins. */
   const begun = ref(0)
   const drafts = reactive(new Map<string, CommentDraft | undefined>())
+  /** The ids of discarded drafts, whose requests may still hang. */
+  const discarded = new Set<string>()
   const ours = () => `nw-comment:${session.user?.id}:`
   const keyOf = (note: string, thread: string) => `${ours()}${note}:${thread}`
+
+  // Another tab may send or discard a draft that waits.
+  addEventListener('storage', ({ key }) => {
+    if (key && drafts.get(key)?.waits) drafts.set(key, stored(key))
+  })
 
   /** The draft of a reply, or of a new thread. */
   function draftOf(note: string, thread = newThread): CommentDraft | undefined {
@@ -73,6 +80,7 @@ export const useComments = defineStore('comments', () => {
 
   /** Lets a draft wait for a connection. A new thread gets a key of its own, where the next one cannot replace it. */
   function queue(note: string, thread: string, draft: CommentDraft): void {
+    if (discarded.has(draft.id)) return
     remove(note, thread, draft)
     keep(note, isNewThread(thread) ? asideKey(draft) : thread, { ...draft, waits: true })
   }
@@ -82,10 +90,12 @@ export const useComments = defineStore('comments', () => {
     const draft = draftOf(note, thread)
     keep(note, thread, undefined)
     if (!draft || !asComment(draft)) return
+    discarded.add(draft.id)
     notices.show(t('comments.discarded'), { label: t('note.undo'), run: () => bringBack(note, thread, draft) })
   }
 
   function bringBack(note: string, thread: string, draft: CommentDraft): void {
+    discarded.delete(draft.id)
     const back = { ...draft, waits: undefined }
     const later = draftOf(note, thread)
     if (!later) keep(note, thread, back)
