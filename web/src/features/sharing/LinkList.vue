@@ -40,7 +40,7 @@ const expired = ({ expiresAt }: Link) => !!expiresAt && Date.parse(expiresAt) <=
 /** Why a link shows nothing, or what limits it. */
 function limits(link: Link): string {
   if (forbidden.value) return t('links.forbidden')
-  if (link.paused && !link.createdBy.id) return t('sites.withoutPublisher')
+  if (link.paused && link.site) return t('sites.pausedHere')
   if (link.paused) return t('links.paused', { name: creator(link) })
   if (link.site) return t('links.withBelow')
   const all = link.role === 'commenter' ? [t('links.withComments')] : []

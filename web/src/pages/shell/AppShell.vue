@@ -26,7 +26,7 @@ import RailDrawer from './RailDrawer.vue'
 import RailResizer from './RailResizer.vue'
 import SignOutDialog from './SignOutDialog.vue'
 
-const BackupBanner = defineAsyncComponent(() => import('../settings/BackupBanner.vue'))
+const WorkspaceNotices = defineAsyncComponent(() => import('../settings/WorkspaceNotices.vue'))
 const OpenDoorBanner = defineAsyncComponent(() => import('../members/OpenDoorBanner.vue'))
 const SearchPalette = defineAsyncComponent(() => import('../search/SearchPalette.vue'))
 const SelfJoinBanner = defineAsyncComponent(() => import('../members/SelfJoinBanner.vue'))
@@ -89,7 +89,7 @@ function follow(event: MouseEvent) {
     </div>
     <!-- At the bottom, so that the text above does not move. -->
     <OpenDoorBanner v-if="session.can('manage-settings') && workspace.data.value?.signUp === 'open'" />
-    <BackupBanner v-if="session.can('download-archive')" />
+    <WorkspaceNotices v-if="session.can('manage-settings')" />
     <SelfJoinBanner v-if="session.can('share')" />
     <NetworkBanner />
     <SearchPalette v-model:open="shell.palette" />
