@@ -185,9 +185,17 @@ func TestPullKeepsAFolderUpToDateAndLeavesOtherFilesAlone(t *testing.T) {
 	}
 
 	s.runs("Theirs", "new", "Mine")
-	s.fails(1, "Mine.md is not from an earlier pull", "", "pull", dir)
+	unrelated := t.TempDir()
+	w.must(os.WriteFile(filepath.Join(unrelated, "Mine.md"), []byte("Unrelated"), 0o600))
+	s.fails(1, "Mine.md is not from an earlier pull", "", "pull", unrelated)
+	status, _, told = s.tries("", "pull", dir)
+	_, aside, _ = strings.Cut(strings.TrimSpace(told), "Mine.md was changed locally. Your version is now ")
+	if status != 0 || !strings.Contains(w.fileText(dir, "Mine.md"), "Theirs") {
+		t.Errorf("after a note has got the name of a local file: status %d, %s", status, told)
+	}
 	s.fails(1, "is a copy of", "", "pull", dir, "--below", top)
-	requireSaid(w, w.fileText(dir, "Mine.md")+s.runs("", "pull", filepath.Join(t.TempDir(), "new"), "--below", "Handbook"), "My own", "New files: 1.")
+	requireSaid(w, w.fileText(aside), "My own")
+	requireSaid(w, s.runs("", "pull", filepath.Join(t.TempDir(), "new"), "--below", "Handbook"), "New files: 1.")
 }
 
 func TestTheEditorInventsNoWordAndReportsConflicts(t *testing.T) {

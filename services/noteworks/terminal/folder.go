@@ -25,8 +25,9 @@ type folder struct {
 	// Sums has the SHA-256 of each file as the last complete pull left it. Lists of 0.8.0 have none.
 	Sums map[string]string `json:"sha256,omitempty"`
 
-	root  *os.Root
-	aside string // this pull's folder in asideDir, once it exists
+	root      *os.Root
+	wasPulled bool   // it had listFile
+	aside     string // this pull's folder in asideDir, once it exists
 }
 
 // pulled says what happened to the files.
@@ -55,6 +56,8 @@ func openFolder(dir, source string) (*folder, error) {
 		err = fmt.Errorf("%s is damaged. Pull into a new folder", path.Join(dir, listFile))
 	case f.Source != source:
 		err = fmt.Errorf("%s is a copy of %s. Pull into another folder", dir, f.Source)
+	default:
+		f.wasPulled = true
 	}
 	if err != nil {
 		return nil, errors.Join(err, root.Close())
@@ -104,17 +107,14 @@ func (f *folder) update(files []*zip.File) (pulled, error) {
 	return done, f.list(names)
 }
 
-// check returns an error if one of the files would replace one that pull did not write.
+// check returns an error if a first pull would replace a file: it may have been given the wrong folder. Later ones
+// put such a file aside, because they may run unattended.
 func (f *folder) check(files []*zip.File) error {
-	ours := map[string]bool{}
-	for _, name := range f.Files {
-		ours[name] = true
-	}
 	for _, one := range files {
 		if hidden(one.Name) {
 			return fmt.Errorf("the download has the name %q, which no note has", one.Name)
 		}
-		if ours[one.Name] {
+		if f.wasPulled {
 			continue
 		}
 		there, sum, err := f.local(one.Name)
@@ -128,20 +128,11 @@ func (f *folder) check(files []*zip.File) error {
 		if err != nil {
 			return err
 		}
-		if sum != theirs && !f.isOursByAnotherName(one.Name) {
+		if sum != theirs {
 			return fmt.Errorf("%s is not from an earlier pull, and a note has its name. Move it away; the folder is as it was", one.Name)
 		}
 	}
 	return nil
-}
-
-// isOursByAnotherName is for systems that ignore capitals, or how accents are encoded.
-func (f *folder) isOursByAnotherName(name string) bool {
-	this, err := f.root.Stat(name)
-	return err == nil && slices.ContainsFunc(f.Files, func(other string) bool {
-		that, err := f.root.Stat(other)
-		return err == nil && os.SameFile(this, that)
-	})
 }
 
 // local reports whether the folder has something of that name. Its hash is empty unless it is an ordinary file.
