@@ -199,3 +199,21 @@ func TestAnUpgradeDumpsOnceAndTheManualGoesBackToThatDump(t *testing.T) {
 		t.Errorf("the notes are %s", notes)
 	}
 }
+
+func TestANewFolderDoesNotOpenEmptyBesideTheArchivesOfALostOne(t *testing.T) {
+	t.Parallel()
+	testenv.Long(t, "it starts a stack twice")
+	m, otherDisk := startMachine(t), filepath.Join(t.TempDir(), "backups")
+	m.page(m.owner(), "Herons", "")
+	m.at(time.Now())
+	email, password := m.firstOwner()
+	m.stop()
+	m.sh("mv backups " + otherDisk + "; rm -r ./*")
+	m.adjust = func(o *server.Options) { o.Backups, o.BackupTicks = otherDisk, m.ticks }
+
+	message := m.refusal()
+	requireSaid(m.world, message, "is new, but", " default=", " other=")
+	m.follow(message)
+	m.must(m.restart())
+	requireSaid(m.world, m.shown(m.signInWhenOpen(email, password), "/api/v1/notes"), "Herons")
+}

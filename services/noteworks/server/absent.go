@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -15,11 +16,41 @@ import (
 	"noteworks.dev/services/noteworks/retention"
 )
 
+// listingTimeout limits the search for archives, which may be in a bucket.
+const listingTimeout = time.Minute
+
 // refuseAbsent returns the error for a used data folder without its database. It says how to get the notes back.
 func (s *Server) refuseAbsent(ctx context.Context, reason string) error {
+	return s.refuse(ctx, "has been used, but its database is missing: "+reason)
+}
+
+// refuseEarlierArchives keeps a new data folder from opening empty if its workspaces have archives, as after the loss
+// of a disk.
+func (s *Server) refuseEarlierArchives(ctx context.Context) error {
+	if s.hadData || s.recovery != nil || s.options.Backups == "" {
+		return nil
+	}
+	within, cancel := context.WithTimeout(ctx, listingTimeout)
+	defer cancel()
+	for _, slug := range s.knownSlugs() {
+		place := s.nightly(s.options.Backups, slug)
+		place.Private = true // whichever installation they name
+		_, found, err := place.Newest(within)
+		if err != nil {
+			return fmt.Errorf("--backups: cannot tell whether %s has archives to recover from: %w", place.Folder, err)
+		}
+		if found {
+			return s.refuse(ctx, "is new, but "+s.options.Backups+" has archives of its workspaces")
+		}
+	}
+	return nil
+}
+
+// refuse takes the end of a sentence about the data folder.
+func (s *Server) refuse(ctx context.Context, problem string) error {
 	data := s.path("")
 	lines := []string{
-		"the data folder " + data + " has been used, but its database is missing: " + reason + ". Nothing was changed.",
+		"the data folder " + data + " " + problem + ". Nothing was changed.",
 		"",
 		"If the database is elsewhere, such as on a disk that is not mounted, put it back and start again.",
 		"",
@@ -44,7 +75,15 @@ func (s *Server) refuseAbsent(ctx context.Context, reason string) error {
 			"  "+command+" "+strings.Join(found, " "))
 	}
 	if len(found) > 0 && len(lacking) > 0 {
-		lines = append(lines, "", "The others then begin empty, unless you add "+strings.Join(lacking, " ")+".")
+		lines = append(lines, "", "The others then lose their notes, unless you add "+strings.Join(lacking, " ")+".")
+	}
+	if !s.hadData {
+		lines = append(lines, "", "If this is another installation, give it another place for --backups.")
+	}
+	if dumps := dumpsIn(s.path(dumpsDir)); len(dumps) > 0 {
+		lines = append(lines, "", "The databases from before the last upgrade are in a dump. Instead of a recovery, "+
+			"you can move nats and postgres out of the data folder, and unpack it there: "+
+			filepath.Join(s.path(dumpsDir), dumps[len(dumps)-1]))
 	}
 	return errors.New(strings.Join(append(lines, "", "Then start Noteworks as before."), "\n"))
 }
@@ -52,6 +91,9 @@ func (s *Server) refuseAbsent(ctx context.Context, reason string) error {
 // knownSlugs returns the workspaces that the data folder has had, as far as one can tell without its database.
 func (s *Server) knownSlugs() []string {
 	slugs := append(slices.Collect(maps.Keys(s.secrets.Workspaces)), defaultSlug)
+	for _, w := range s.options.Workspaces {
+		slugs = append(slugs, w.Slug)
+	}
 	for _, archive := range archivesIn(s.options.Data) {
 		slugs = append(slugs, path.Dir(archive))
 	}
@@ -61,8 +103,7 @@ func (s *Server) knownSlugs() []string {
 
 // describeNewest returns the address of the archive to recover a workspace from, or "", and the end of a sentence.
 func (s *Server) describeNewest(ctx context.Context, slug string) (address, about string) {
-	const timeout = time.Minute // for a bucket
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	ctx, cancel := context.WithTimeout(ctx, listingTimeout)
 	defer cancel()
 	places := []cli.Nightly{s.nightly(s.path(backupsDir), slug)}
 	if s.options.Backups != "" {

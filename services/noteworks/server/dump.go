@@ -53,8 +53,7 @@ func (s *Server) dumpBeforeUpgrade(ctx context.Context) error {
 // may take is shared with the archives in the data folder.
 func writeDump(path string, size, free int64, fill func(io.Writer) error) error {
 	dir := filepath.Dir(path)
-	const pattern = "????????T??????Z-before-*.tar.gz"
-	earlier, _ := fs.Glob(os.DirFS(dir), pattern) // the pattern is valid, and the oldest comes first
+	earlier := dumpsIn(dir)
 	expired := earlier[:max(0, len(earlier)-(retention.NightlyKeep-1))]
 	data := filepath.Dir(dir)
 	own := sizeOf(dir, earlier) + sizeOf(filepath.Join(data, backupsDir), archivesIn(data))
@@ -74,6 +73,12 @@ func writeDump(path string, size, free int64, fill func(io.Writer) error) error 
 		}
 	}
 	return nil
+}
+
+// dumpsIn returns the names of the dumps in a folder, the oldest first.
+func dumpsIn(dir string) []string {
+	found, _ := fs.Glob(os.DirFS(dir), "????????T??????Z-before-*.tar.gz") // the pattern is valid
+	return found
 }
 
 func sizeOf(dir string, names []string) (bytes int64) {

@@ -38,7 +38,7 @@ func RecoverCommand() *cobra.Command {
 		Use: "recover [SLUG=]FILE...", GroupID: command.ForAdministrators,
 		Short: "make the next start replace a lost or damaged database from archives",
 		Long: "Make the next start put the database aside, and restore these archives into a new one. " +
-			"Name one archive for each workspace; the others begin empty. Noteworks must be stopped.",
+			"Name one archive for each workspace; the others lose their notes. Noteworks must be stopped.",
 	}
 	data := c.Flags().String("data", "data", "data directory")
 	empty := c.Flags().Bool("empty", false, "restore no archive, and begin without any notes")
@@ -58,7 +58,9 @@ func RecoverCommand() *cobra.Command {
 		for _, slug := range r.slugs() {
 			say(out, "It restores the workspace "+slug+" from "+r.Archives[slug]+".")
 		}
-		say(out, "A workspace without an archive begins empty.")
+		for _, slug := range r.leftOut(*data) {
+			say(out, "The workspace "+slug+" gets no archive, so it LOSES ITS NOTES.")
+		}
 		say(out, "To cancel, delete "+filepath.Join(*data, recoveryFile)+".")
 		return nil
 	}
@@ -88,13 +90,24 @@ func parseRecovery(args []string) (recovery, error) {
 
 func (r recovery) slugs() []string { return slices.Sorted(maps.Keys(r.Archives)) }
 
+// leftOut returns the workspaces of a data folder that have no archive, perhaps by a typing mistake.
+func (r recovery) leftOut(data string) []string {
+	slugs := []string{defaultSlug}
+	if known, err := readSecrets(data); err == nil { // the start reports an error
+		slugs = slices.AppendSeq(slugs, maps.Keys(known.Workspaces))
+	}
+	slices.Sort(slugs)
+	return slices.DeleteFunc(slices.Compact(slugs), func(slug string) bool { return r.Archives[slug] != "" })
+}
+
 // request refuses while Noteworks runs, because a restart weeks later would carry it out.
 func (r recovery) request(data string) error {
-	if !wasUsed(data) {
+	held, err := os.Open(filepath.Join(data, lockFile)) // creating it could lock the server's user out
+	if err != nil && !wasUsed(data) {
 		return fmt.Errorf("no Noteworks has used the data folder %s: choose another one with --data, "+
-			"or start Noteworks there and use the command restore", data)
+			"or start Noteworks there first", data)
 	}
-	if held, err := os.Open(filepath.Join(data, lockFile)); err == nil { // creating it could lock the server's user out
+	if err == nil {
 		defer func() { _ = disk.Unlock(held) }() // the end of the process releases it, too
 		if err := disk.TryLock(held); err != nil {
 			return fmt.Errorf("stop the Noteworks that runs on the data folder %s first: %w", data, err)

@@ -34,19 +34,22 @@ type registration struct {
 	ID       string `json:"id"`
 	Email    string `json:"email"`
 	Password string `json:"password"`
-	// Title is the last one that --title gave.
+	// Title is the last one that --title or --workspace gave.
 	Title string `json:"title,omitempty"`
 }
 
 const defaultSlug = "default"
 
-func (s *secrets) register(slug string, o Options) {
+func (s *secrets) register(w Workspace, o Options) {
+	slug := w.Slug
 	r, known := s.Workspaces[slug]
 	if !known {
 		r = registration{ID: uuid.Must(uuid.NewV7()).String(), Email: "owner@" + slug + ".example", Password: rand.Text()[:20]}
 	}
 	if slug == defaultSlug {
 		r.Title = cmp.Or(o.Title, r.Title)
+	} else {
+		r.Title = cmp.Or(w.Title, r.Title)
 	}
 	if slug == defaultSlug && !known {
 		r.ID, r.Email = userserver.DefaultWorkspace, "owner@noteworks.example"
@@ -109,6 +112,6 @@ func (s *secrets) complete(o Options) {
 		s.Workspaces = map[string]registration{}
 	}
 	for _, w := range o.Workspaces {
-		s.register(w.Slug, o)
+		s.register(w, o)
 	}
 }

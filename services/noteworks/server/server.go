@@ -119,7 +119,7 @@ func (s *Server) Start(ctx context.Context) error {
 // openData starts PostgreSQL and NATS. It writes to a used data folder only after it has found the databases there.
 func (s *Server) openData(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		s.claim, s.beginRecovery, s.startPostgres,
+		s.claim, s.beginRecovery, s.refuseEarlierArchives, s.startPostgres,
 		s.completeFolder, s.dumpBeforeUpgrade, s.prepareDatabases, s.startNATS,
 	} {
 		if err := step(ctx); err != nil {
