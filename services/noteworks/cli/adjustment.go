@@ -129,9 +129,11 @@ func (a adjustments) grant(r row) treatment {
 	return asWritten
 }
 
-// notification allows new reminders of tasks.
+// notification allows new reminders of tasks, and that the owner hears of the notes of a deleted person.
 func (a adjustments) notification(r row) treatment {
-	if r.text("due") != "" && !r.time("created_at").Before(a.written) {
+	_, isOrphan := a.orphans[r.text("note_id")]
+	isHandOver := isOrphan && r.text("person_id") == a.owner
+	if (r.text("due") != "" || isHandOver) && !r.time("created_at").Before(a.written) {
 		return ignored
 	}
 	return asWritten

@@ -41,7 +41,8 @@ func backupFlags(o *options, f *pflag.FlagSet) {
 		"number of archives to keep in the same folder or bucket; older ones are deleted (0 keeps all)")
 	f.StringArrayVar(&o.policy.RecoveredFrom, "recovered-from", nil,
 		"let --keep also count the archives of this lost installation (may be repeated)")
-	f.StringVar(&o.store, "store", "", "fail if the nightly archives below this folder would take over half of its room")
+	f.StringVar(&o.store, "store", "",
+		"fail if the nightly archives below this folder would take over half of its room")
 	f.StringVar(&o.dataID, "data-id", "", "fail unless the workspace's data has this identity")
 	f.BoolVar(&o.salvage, "salvage", false, "write what is left of a workspace whose data is missing")
 }
@@ -130,11 +131,13 @@ func (s *session) recordBackup(ctx context.Context, failure error) {
 	if failure != nil && s.policy.Keep == 0 {
 		return
 	}
-	request := &adminv1.RecordBackupRequest{Workspace: s.workspace, Outcome: adminv1.BackupOutcome_BACKUP_OUTCOME_WRITTEN}
+	request := &adminv1.RecordBackupRequest{Workspace: s.workspace}
 	switch {
+	case failure == nil:
+		request.Outcome = adminv1.BackupOutcome_BACKUP_OUTCOME_WRITTEN
 	case errors.Is(failure, errNoRoom), disk.IsFull(failure):
 		request.Outcome = adminv1.BackupOutcome_BACKUP_OUTCOME_NO_ROOM
-	case failure != nil:
+	default:
 		request.Outcome = adminv1.BackupOutcome_BACKUP_OUTCOME_FAILED
 	}
 	// An error does not change the backup's result. The owner then sees the age of the last one that was recorded.
