@@ -188,8 +188,12 @@ func (l Links) Issued(ctx context.Context, by person.Actor, of person.ID) (links
 	if err := by.Require(person.ManagePeople); err != nil {
 		return 0, nil, err
 	}
-	all, err := postgres.List[Link](ctx, l.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
-		return tx.Select("site").Where("person_id = ?", of).Where(notExpired, l.DB.Now()).Order("site")
+	all, err := postgres.Get(ctx, l.DB, by.Workspace, func(tx *gorm.DB) (all []Link, _ error) {
+		if _, err := person.ByID(tx, of); err != nil {
+			return nil, err
+		}
+		err := tx.Select("site").Where("person_id = ?", of).Where(notExpired, l.DB.Now()).Order("site").Find(&all).Error
+		return all, err
 	})
 	for _, one := range all {
 		if one.Site != "" {
