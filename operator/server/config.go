@@ -69,7 +69,7 @@ type Config struct {
 
 	// For workspaces whose objects say nothing.
 	DefaultSignUp   string `env:"DEFAULT_SIGN_UP" should:"Open, Invite or Closed"`
-	DefaultSchedule string `env:"DEFAULT_BACKUP_SCHEDULE" envDefault:"nightly" should:"nightly, none, or a crontab's schedule"`
+	DefaultSchedule string `env:"DEFAULT_BACKUP_SCHEDULE" envDefault:"nightly" should:"nightly, none or a schedule"`
 
 	UsageInterval   time.Duration `env:"USAGE_INTERVAL" envDefault:"1m" should:"a duration of at least 1s, such as 1m"`
 	Resync          time.Duration `env:"RESYNC" envDefault:"10h" should:"a duration of at least 1m, such as 10h"`

@@ -180,7 +180,7 @@ func (a *attacked) procedures() []procedure {
 	ports := map[string]string{"user": a.settings.of["note"]["USER_RPC_URL"], "note": a.settings.of["user"]["NOTE_RPC_URL"]}
 	owners := map[protoreflect.FullName][]string{"user.v1": {"user"}, "workspace.v1": {"user"}, "note.v1": {"note"}, "admin.v1": {"user", "note"}, "archive.v1": {"user", "note"}}
 	ownersOf := func(m protoreflect.MethodDescriptor) []string {
-		if m.Parent().FullName() == "admin.v1.PersonService" {
+		if name := m.Parent().FullName(); name == "admin.v1.PersonService" || name == "admin.v1.BackupService" {
 			return []string{"user"}
 		}
 		if m.Parent().FullName() == "admin.v1.LoadService" {

@@ -22,7 +22,8 @@ func (p *platform) inBrowsers(t *testing.T, name string) *v1alpha1.NoteWorkspace
 	(&team{platform: p}).ready(t, w, time.Minute)
 	// Chromium aborts its requests whenever this machine gains or loses the network interface of a pod.
 	p.shell(t, t.TempDir(), "kubectl wait nw --all --for jsonpath='{.status.archives.listing}' --timeout 2m")
-	p.shell(t, t.TempDir(), "kubectl wait nw/"+name+" --for condition=BackedUp --timeout 3m\n"+ // nobody has asked for it
+	// Nobody has asked for this backup.
+	p.shell(t, t.TempDir(), "kubectl wait nw/"+name+" --for condition=BackedUp --timeout 3m\n"+
 		"kubectl wait nwb --all --for condition=Complete --timeout 3m")
 	owner, err := p.kube.CoreV1().Secrets(p.namespace).Get(t.Context(), w.Status.OwnerSecret, metav1.GetOptions{})
 	must(t, err)

@@ -39,7 +39,8 @@ func TestAPublishedReleaseIsInstalled(t *testing.T) {
 	t.Run("by kubectl", func(t *testing.T) {
 		p := ownPlatform(t)
 		t.Cleanup(func() {
-			p.shell(t, p.root, "cd dist/release; kubectl delete --ignore-not-found -f install.yaml -f prerequisites.yaml")
+			p.shell(t, p.root,
+				"cd dist/release; kubectl delete --ignore-not-found -f install.yaml -f prerequisites.yaml")
 		})
 		p.shell(t, p.root, `kubectl apply --server-side -f dist/release/prerequisites.yaml -f dist/release/install.yaml
 kubectl wait --for condition=Established crd/noteworkspaces.noteworks.dev

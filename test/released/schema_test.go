@@ -69,7 +69,12 @@ func narrower(path string, then, now map[string]any) []string {
 		}
 	}
 	// Whether one pattern or rule allows what another did cannot be told: a change of one has to be looked at.
+	// Only a pattern that ends with the earlier one as an alternative is certain.
+	hasAlternative := strings.HasSuffix(fmt.Sprint(now["pattern"]), fmt.Sprint("$|", then["pattern"]))
 	for _, keyword := range []string{"pattern", "format", "const", "not", "oneOf", "anyOf", "allOf"} {
+		if keyword == "pattern" && hasAlternative {
+			continue
+		}
 		if rule := now[keyword]; rule != nil && !reflect.DeepEqual(rule, then[keyword]) {
 			fault("%s has changed to %v", keyword, rule)
 		}

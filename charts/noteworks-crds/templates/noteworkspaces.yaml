@@ -140,7 +140,7 @@ spec:
                     description: 'In UTC, as in a crontab: "0 3 * * *", or @daily.
                       The first one starts at once. Empty: no backups.'
                     maxLength: 100
-                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$
+                    pattern: ^$|^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$
                     type: string
                 required:
                 - schedule
@@ -1092,7 +1092,7 @@ spec:
                     description: 'In UTC, as in a crontab: "0 3 * * *", or @daily.
                       The first one starts at once. Empty: no backups.'
                     maxLength: 100
-                    pattern: ^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$
+                    pattern: ^$|^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$
                     type: string
                 required:
                 - schedule

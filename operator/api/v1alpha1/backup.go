@@ -94,7 +94,7 @@ func (b *NoteWorkspaceBackup) Failed() bool {
 type Backup struct {
 	// In UTC, as in a crontab: "0 3 * * *", or @daily. The first one starts at once. Empty: no backups.
 	// +kubebuilder:validation:MaxLength=100
-	// +kubebuilder:validation:Pattern=`^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})?$`
+	// +kubebuilder:validation:Pattern=`^$|^(@(hourly|daily|weekly|monthly)|[0-9*]\S*( \S+){4})$`
 	Schedule string `json:"schedule"`
 	// How many archives are kept. Default: 7.
 	// +optional

@@ -55,7 +55,8 @@ func (s *Storage) announce(ctx context.Context, in note.WorkspaceID, place strin
 		return false, err
 	}
 	had := len(users)
-	maps.DeleteFunc(users, func(id string, at time.Time) bool { return id == s.Installation || now.Sub(at) > sharedFor })
+	delete(users, s.Installation)
+	maps.DeleteFunc(users, func(_ string, at time.Time) bool { return now.Sub(at) > sharedFor })
 	isShared = len(users) > 0
 	if needed {
 		users[s.Installation] = now.UTC()
