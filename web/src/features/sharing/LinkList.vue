@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Link2 } from '@lucide/vue'
+import { useQueryClient } from '@tanstack/vue-query'
 import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'
 import type { Link, Site } from '@/api/gen/user'
@@ -16,6 +17,7 @@ import { useNotices } from '@/ui/notices'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { usePeople } from '@/data/people/store'
 import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
 import { useLinks } from './queries'
@@ -23,6 +25,7 @@ import SiteAddress from './SiteAddress.vue'
 
 const props = defineProps<{ note: Note; canShare: boolean }>()
 const { people: api } = useRuntime()
+const client = useQueryClient()
 const people = usePeople()
 const session = useSession()
 const notices = useNotices()
@@ -54,13 +57,15 @@ function limits(link: Link): string {
 const canTakeOver = ({ createdBy }: Link) =>
   props.canShare && !forbidden.value && session.can('manage-settings') && createdBy.id !== session.user?.id
 
+const refresh = () => Promise.all([links.refetch(), client.invalidateQueries({ queryKey: keys.sites })])
+
 async function takeOver({ name }: Site) {
   if (await attempt(() => api.publishSite(props.note.id, name))) notices.show(t('sites.takenOver'))
-  await links.refetch()
+  await refresh()
 }
 
 async function end({ id, site }: Link) {
-  await api.endLink(props.note.id, id).finally(() => void links.refetch())
+  await api.endLink(props.note.id, id).finally(() => void refresh())
   notices.show(t(site ? 'sites.ended' : 'links.ended'))
 }
 </script>

@@ -80,6 +80,7 @@ async function run(action: Action, person: User) {
   await actions[action](people, person.id, chosen.value)
   notices.show(t(`members.do.${action}.done` as Key, { name: person.name }))
   if (action === 'make-owner') session.user = await people.me()
+  void client.invalidateQueries({ queryKey: keys.sites, exact: true })
   await client.invalidateQueries({ queryKey: keys.people })
 }
 </script>
