@@ -78,7 +78,8 @@ func (s *Server) refuse(ctx context.Context, problem string) error {
 		lines = append(lines, "", "The others then lose their notes, unless you add "+strings.Join(lacking, " ")+".")
 	}
 	if !s.hadData {
-		lines = append(lines, "", "If this is another installation, give it another place for --backups.")
+		lines = append(lines, "", "If this is another installation, give it another place for --backups, "+
+			"or run that command with --empty in place of the archives.")
 	}
 	if dumps := dumpsIn(s.path(dumpsDir)); len(dumps) > 0 {
 		lines = append(lines, "", "The databases from before the last upgrade are in a dump. Instead of a recovery, "+

@@ -40,6 +40,23 @@ func (f *folder) keepLocalChange(name string, done *pulled) error {
 	return nil
 }
 
+// freeFolderNames puts aside each local file that has the name of a folder above one of these files.
+func (f *folder) freeFolderNames(names []string, done *pulled) error {
+	seen := map[string]bool{".": true}
+	for _, name := range names {
+		for dir := path.Dir(name); !seen[dir]; dir = path.Dir(dir) {
+			seen[dir] = true
+			if info, err := f.root.Stat(dir); err != nil || info.IsDir() {
+				continue
+			}
+			if err := f.keepLocalChange(dir, done); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // makeAside creates a folder that no earlier pull has used.
 func (f *folder) makeAside() (string, error) {
 	if err := f.root.MkdirAll(asideDir, 0o777); err != nil {

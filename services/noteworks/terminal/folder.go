@@ -83,6 +83,9 @@ func (f *folder) update(files []*zip.File) (pulled, error) {
 	if err := f.list(slices.Concat(earlier, names)); err != nil { // a pull that ends early leaves no file that seems to be somebody else's
 		return done, err
 	}
+	if err := f.freeFolderNames(f.Files, &done); err != nil {
+		return done, err
+	}
 	for _, name := range earlier { // first, because a new name may be the same one for the system
 		if wanted[name] {
 			continue

@@ -56,6 +56,17 @@ func TestPullPutsALocalChangeAsideOnceAndGoesOn(t *testing.T) {
 	}
 }
 
+func TestPullPutsAsideALocalFileWithTheNameOfANewFolder(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	pullInto(t, dir, texts{"Other.md": "other"})
+	must(t, os.WriteFile(filepath.Join(dir, "Plans"), []byte("mine"), 0o600))
+	done := pullInto(t, dir, texts{"Plans/2027/May.md": "theirs"})
+	if len(done.PutAside) != 1 || textsIn(t, dir)[done.PutAside[0].To] != "mine" {
+		t.Errorf("the folder has %v", textsIn(t, dir))
+	}
+}
+
 func TestAFileThatIsPutAsideReplacesNoEarlierOne(t *testing.T) {
 	t.Parallel()
 	dir, export := t.TempDir(), texts{"Plan.md": "theirs"}
