@@ -127,8 +127,10 @@ func (r *Reconciler) run(
 	case err != nil:
 		return transfer.State{}, err
 	// One that has begun goes on. After a pause, it could overwrite its archive with other data.
+	// The schedule begins the first one before the workspace's status is written, so that is no problem yet.
 	case status.Archive == "" && !isServed(ws):
-		return transfer.State{Blocked: true, Message: "the workspace is not registered: see its status"}, nil
+		const message = "the workspace is not registered: see its status"
+		return transfer.State{Blocked: !isScheduled(b), Message: message}, nil
 	}
 	if !transfer.IsArchiveName(ws, status.Archive) { // users can write the annotation that it comes from
 		if status.Archive, err = r.freeName(ctx, ws, isNightly(b)); err != nil {

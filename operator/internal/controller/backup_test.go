@@ -113,6 +113,18 @@ func TestANewWorkspaceIsBackedUpWithoutASchedule(t *testing.T) {
 	}
 }
 
+func TestAFirstBackupThatIsSeenBeforeTheWorkspacesStatusIsNotBlocked(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	ws := w.apply("acme", nightly)
+	w.reconcile(ws)
+	unwritten := w.get(ws)
+	unwritten.Status = v1alpha1.NoteWorkspaceStatus{}
+	w.must(w.Client.Status().Update(w.Context(), unwritten))
+	w.backUp(ws)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionUnknown, condition.ReasonBackupRunning)
+}
+
 func TestAScheduleThatReplacesTheNightlyBackupBeginsAtOnce(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, route.None)
