@@ -88,7 +88,7 @@ func AnyArchive(ws *v1alpha1.NoteWorkspace) string { return ws.Name + "/any.zip"
 
 // NightlyArchiveName is ArchiveName for a backup of the default schedule.
 func NightlyArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
-	return ws.Name + "/" + at.UTC().Format(timeInName) + "-" + retention.Nightly + ".zip"
+	return withPurpose(ArchiveName(ws, at), retention.Nightly)
 }
 
 // IsArchiveName reports whether ArchiveName or NightlyArchiveName can return name for ws.
@@ -100,7 +100,11 @@ func IsArchiveName(ws *v1alpha1.NoteWorkspace, name string) bool {
 
 // KeptArchiveName is ArchiveName for an archive that Keep neither counts nor deletes.
 func KeptArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time, purpose string) string {
-	return strings.TrimSuffix(ArchiveName(ws, at), ".zip") + "-" + purpose + ".zip"
+	return withPurpose(ArchiveName(ws, at), purpose)
+}
+
+func withPurpose(name, purpose string) string {
+	return strings.TrimSuffix(name, ".zip") + "-" + purpose + ".zip"
 }
 
 // arguments takes the URLs of the archive and of the platform's store, and the id of this installation.
