@@ -108,7 +108,7 @@ stacks:
 defaults:
   # Who can join without spec.access: Open, Invite or Closed. It is enforced as a ceiling: the owner can choose
   # something stricter, and it never opens a workspace further than its owner chose. Default: the owner chooses, and
-  # it begins open.
+  # it begins by invitation.
   signUp: ""
   backup:
     # For those without spec.backup: nightly, a schedule in UTC such as "0 3 * * *", or "" for no backups.

@@ -13,6 +13,8 @@ user:
     # There is no other replica to try, so on a busy machine waiting is better than a 503.
     DATABASE_ACQUIRE_TIMEOUT: 3s
     DATABASE_LOCK_TIMEOUT: 3s
+    # Anybody can sign up, while global.baseDomain is localhost.
+    LOCAL_ONLY: true
     RATE_LIMIT_ADDRESS_PER_MINUTE: 6000
     RATE_LIMIT_ADDRESS_BURST: 1000
     RATE_LIMIT_ACCOUNT_PER_MINUTE: 120

@@ -62,8 +62,8 @@ spec:
                 description: The rules for joining the workspace.
                 properties:
                   emailDomains:
-                    description: Other addresses need an invitation. A subdomain is
-                      another domain.
+                    description: Verified addresses at these domains need no invitation.
+                      A subdomain is another domain.
                     items:
                       description: EmailDomain is the part of an e-mail address after
                         the @.
@@ -78,7 +78,7 @@ spec:
                     x-kubernetes-list-type: set
                   signUp:
                     description: 'Open: anybody. Invite: invited people. Closed: nobody.
-                      Unset: Open, until the owner chooses in the app.'
+                      Unset: the owner chooses; at first Invite.'
                     enum:
                     - Open
                     - Invite
@@ -1014,8 +1014,8 @@ spec:
                 description: The rules for joining the workspace.
                 properties:
                   emailDomains:
-                    description: Other addresses need an invitation. A subdomain is
-                      another domain.
+                    description: Verified addresses at these domains need no invitation.
+                      A subdomain is another domain.
                     items:
                       description: EmailDomain is the part of an e-mail address after
                         the @.
@@ -1030,7 +1030,7 @@ spec:
                     x-kubernetes-list-type: set
                   signUp:
                     description: 'Open: anybody. Invite: invited people. Closed: nobody.
-                      Unset: Open, until the owner chooses in the app.'
+                      Unset: the owner chooses; at first Invite.'
                     enum:
                     - Open
                     - Invite

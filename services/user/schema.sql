@@ -398,7 +398,10 @@ CREATE TABLE public.invitations (
     created_at timestamp with time zone NOT NULL,
     expires_at timestamp with time zone NOT NULL,
     guest jsonb,
-    created_by uuid
+    created_by uuid,
+    mailed_hash bytea,
+    member_shares jsonb,
+    mail text DEFAULT ''::text NOT NULL
 );
 
 ALTER TABLE ONLY public.invitations FORCE ROW LEVEL SECURITY;
@@ -667,7 +670,8 @@ CREATE TABLE public.workspaces (
     apps_forbidden boolean DEFAULT false NOT NULL,
     backed_up_at timestamp with time zone,
     backup_failure text DEFAULT ''::text NOT NULL,
-    backup_expected_at timestamp with time zone
+    backup_expected_at timestamp with time zone,
+    was_open boolean DEFAULT true NOT NULL
 );
 
 ALTER TABLE ONLY public.workspaces FORCE ROW LEVEL SECURITY;

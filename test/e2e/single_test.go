@@ -92,7 +92,7 @@ func singlePod(name string, volume metav1.ObjectMeta) *corev1.Pod {
 		},
 		Containers: []corev1.Container{{
 			Name: "noteworks", Image: "noteworks/noteworks:" + noteworks.Version(),
-			Env:            []corev1.EnvVar{{Name: "NOTEWORKS_SIGN_UP", Value: "example.com"}},
+			Env:            []corev1.EnvVar{{Name: "NOTEWORKS_SIGN_UP", Value: "open"}},
 			Ports:          []corev1.ContainerPort{{Name: "http", ContainerPort: 8080}},
 			ReadinessProbe: &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromString("http")}}, PeriodSeconds: 1},
 			VolumeMounts:   []corev1.VolumeMount{{Name: "data", MountPath: "/data"}},

@@ -137,7 +137,7 @@ func (s *Spread) userSettings(one, note service) (map[string]string, error) {
 		"RPC_ADDR": one.rpc, "DATABASE_URL": app, "MIGRATE_DATABASE_URL": owner, "TRUSTED_PROXIES": "127.0.0.0/8",
 		"RPC_CALLERS":  "note=" + s.callers["note"] + ",operator=" + s.callers["operator"] + ",admin=" + s.callers["admin"],
 		"NOTE_RPC_URL": "http://" + rpc, "NOTE_RPC_TOKEN": s.callers["user"],
-		"RATE_LIMIT_ADDRESS_PER_MINUTE": "60000", "RATE_LIMIT_ADDRESS_BURST": "10000",
+		"RATE_LIMIT_ADDRESS_PER_MINUTE": "60000", "RATE_LIMIT_ADDRESS_BURST": "10000", "LOCAL_ONLY": "true",
 		"RATE_LIMIT_ACCOUNT_PER_MINUTE": "6000", "RATE_LIMIT_ACCOUNT_BURST": "1000",
 	}, errors.Join(err, err2, err3)
 }

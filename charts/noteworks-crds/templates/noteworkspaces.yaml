@@ -74,8 +74,8 @@ spec:
                 description: The rules for joining the workspace.
                 properties:
                   emailDomains:
-                    description: Other addresses need an invitation. A subdomain is
-                      another domain.
+                    description: Verified addresses at these domains need no invitation.
+                      A subdomain is another domain.
                     items:
                       description: EmailDomain is the part of an e-mail address after
                         the @.
@@ -90,7 +90,7 @@ spec:
                     x-kubernetes-list-type: set
                   signUp:
                     description: 'Open: anybody. Invite: invited people. Closed: nobody.
-                      Unset: Open, until the owner chooses in the app.'
+                      Unset: the owner chooses; at first Invite.'
                     enum:
                     - Open
                     - Invite
@@ -1026,8 +1026,8 @@ spec:
                 description: The rules for joining the workspace.
                 properties:
                   emailDomains:
-                    description: Other addresses need an invitation. A subdomain is
-                      another domain.
+                    description: Verified addresses at these domains need no invitation.
+                      A subdomain is another domain.
                     items:
                       description: EmailDomain is the part of an e-mail address after
                         the @.
@@ -1042,7 +1042,7 @@ spec:
                     x-kubernetes-list-type: set
                   signUp:
                     description: 'Open: anybody. Invite: invited people. Closed: nobody.
-                      Unset: Open, until the owner chooses in the app.'
+                      Unset: the owner chooses; at first Invite.'
                     enum:
                     - Open
                     - Invite

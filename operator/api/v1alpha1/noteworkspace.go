@@ -198,10 +198,10 @@ type Owner struct {
 
 // Access says who can join.
 type Access struct {
-	// Open: anybody. Invite: invited people. Closed: nobody. Unset: Open, until the owner chooses in the app.
+	// Open: anybody. Invite: invited people. Closed: nobody. Unset: the owner chooses; at first Invite.
 	// +optional
 	SignUp SignUp `json:"signUp,omitempty"`
-	// Other addresses need an invitation. A subdomain is another domain.
+	// Verified addresses at these domains need no invitation. A subdomain is another domain.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=50

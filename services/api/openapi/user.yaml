@@ -30,6 +30,9 @@ paths:
     post:
       operationId: register
       summary: Sign up
+      description: >-
+        An address with an open invitation needs its code. Without a code, an address at one of `emailDomains` gets an
+        invitation by e-mail and 403 `invitation-sent`.
       security: []
       requestBody:
         required: true
@@ -39,6 +42,31 @@ paths:
           description: Signed up and in.
           headers: { Set-Cookie: { schema: { type: string } } }
           content: { application/json: { schema: { $ref: "#/components/schemas/Session" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/auth/invitation:
+    post:
+      operationId: openInvitation
+      summary: Check the code of an invitation or the join link
+      security: []
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/InvitationCode" } } }
+      responses:
+        "200":
+          description: It works.
+          content: { application/json: { schema: { $ref: "#/components/schemas/OpenedInvitation" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/auth/send-invitation:
+    post:
+      operationId: sendInvitation
+      summary: Ask for an invitation by e-mail, for an address at one of the workspace's domains
+      description: If the address has an open invitation, the e-mail has a second link to that one.
+      security: []
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/InvitationRequest" } } }
+      responses:
+        "202": { description: "It is on its way, unless the address has an account." }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/auth/login:
     post:
@@ -438,7 +466,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:
       operationId: createInvitation
-      summary: Invite somebody by e-mail address (owner, administrator); replaces an open invitation of the same address
+      summary: Invite somebody by e-mail address (owner, administrator)
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/InvitationDraft" } } }
@@ -670,6 +698,36 @@ paths:
       summary: End a public link (owner, editor)
       responses:
         "204": { description: The link shows nothing any more. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/invitations:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listPendingShares
+      summary: The invited people who get a note when they join
+      responses:
+        "200":
+          description: Empty for a guest.
+          content: { application/json: { schema: { $ref: "#/components/schemas/PendingShareList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/invitations/{invitationId}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { name: invitationId, in: path, required: true, schema: { type: string } }
+    put:
+      operationId: setPendingShare
+      summary: Add a note to an open invitation (owner, administrator), or change its role (editors)
+      description: The invitation keeps its link and its kind. The person gets the note if the caller may still share it then.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/PendingRole" } } }
+      responses:
+        "204": { description: Saved. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: deletePendingShare
+      summary: Take a note out of an open invitation (editors)
+      responses:
+        "204": { description: The invitation stays open. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/sites:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -906,6 +964,7 @@ components:
         slug: { type: string }
         title: { type: string }
         signUp: { type: string, enum: [open, invitation, closed], description: "The rule for signing up: everybody, invited people, or nobody." }
+        providerAdmits: { type: boolean, description: "With `invitation`: the people of the identity provider need none." }
         emailDomains: { type: array, items: { type: string }, description: "If not empty, addresses of these domains only, unless invited." }
         suspended: { type: boolean, description: Nobody comes in for the time being. }
         moving: { type: boolean, description: "With `suspended`: only for some seconds, while the workspace moves to another stack." }
@@ -1229,7 +1288,8 @@ components:
       additionalProperties: false
       properties:
         signUp: { $ref: "#/components/schemas/SignUp" }
-        emailDomains: { type: array, maxItems: 50, items: { type: string, maxLength: 253 }, description: "If not empty, addresses of these domains only, unless invited. In lower case." }
+        emailDomains: { type: array, maxItems: 50, items: { type: string, maxLength: 253 }, description: "If not empty, verified addresses of these domains only, unless invited. In lower case." }
+        providerAdmits: { type: boolean, description: "With `invitation`: the people of the identity provider need none. At Google, only those of `allowedDomains`." }
     Admission:
       type: object
       required: [signUp, emailDomains, fixed, openToStrangers]
@@ -1237,7 +1297,9 @@ components:
         signUp: { $ref: "#/components/schemas/SignUp" }
         emailDomains: { type: array, items: { type: string } }
         fixed: { type: boolean, description: "A flag, a chart value or the NoteWorkspace sets these rules. The owner cannot change them." }
-        openToStrangers: { type: boolean, description: "Anybody can sign up with a password, at another address than localhost." }
+        openToStrangers: { type: boolean, description: "Anybody can sign up with a password, and the workspace is not local." }
+        providerAdmits: { type: boolean }
+        wasOpen: { type: boolean, description: "Sign-up was open by default, and has closed because the workspace is not local. Any choice ends this." }
         publicUrl: { type: string, description: "The address for links that are passed on, if the installation has one." }
     BackupStatus:
       type: object
@@ -1277,6 +1339,7 @@ components:
       additionalProperties: false
       properties:
         email: { type: string, maxLength: 254 }
+        replace: { type: boolean, description: "Unless it is false, the invitation replaces an open one of the same address. Otherwise that is 409 `already-invited`." }
         guest: { type: boolean, description: The person joins as a guest. }
         guestDays: { $ref: "#/components/schemas/GuestDays" }
         share:
@@ -1292,6 +1355,7 @@ components:
       required: [id, email, createdAt, expiresAt]
       properties:
         guest: { type: boolean }
+        mail: { type: string, description: "What became of its e-mail, if it has one: `waiting`, `sent` to the mail server, or `failed`." }
         id: { type: string }
         email: { type: string }
         createdAt: { type: string, format: date-time }
@@ -1304,6 +1368,43 @@ components:
           properties:
             code: { type: string, description: "For the field invitation of a registration. The app's link is /sign-up#invitation=CODE." }
             sent: { type: boolean, description: The invitation also goes out by e-mail. }
+            replaced: { type: boolean, description: The link of an earlier invitation has stopped working. }
+    InvitationCode:
+      type: object
+      required: [code]
+      additionalProperties: false
+      properties:
+        code: { type: string, maxLength: 200 }
+    OpenedInvitation:
+      type: object
+      required: [guest]
+      properties:
+        email: { type: string, description: Missing for the join link. }
+        guest: { type: boolean }
+    InvitationRequest:
+      type: object
+      required: [email]
+      additionalProperties: false
+      properties:
+        email: { type: string, maxLength: 254 }
+    PendingRole:
+      type: object
+      required: [role]
+      additionalProperties: false
+      properties:
+        role: { type: string, description: "`viewer`, `commenter` or `editor`." }
+    PendingShare:
+      type: object
+      required: [invitation, role, above]
+      properties:
+        invitation: { $ref: "#/components/schemas/Invitation" }
+        role: { type: string, description: "`viewer`, `commenter` or `editor`." }
+        above: { type: boolean, description: The invitation is to a note above. }
+    PendingShareList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/PendingShare" } }
     InvitationList:
       type: object
       required: [items, nextCursor]

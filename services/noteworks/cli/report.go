@@ -91,6 +91,8 @@ func lostLine(a *archivev1.Access, had *archive.NotArchived) string {
 func rulesLine(a *archivev1.Access) string {
 	line := "Sign-up is " + command.Printable(a.GetSignUp()) + "."
 	switch {
+	case a.GetSignUp() == "provider":
+		line = "Sign-up is by invitation, or through an identity provider."
 	case a.GetSignUp() == "invitation":
 		line = "Sign-up is by invitation."
 	case a.GetSignUp() == "open" && a.GetHasEmailDomains():

@@ -217,7 +217,7 @@ func (s *Server) startServices(ctx context.Context) error {
 		defer cancel()
 		return launch(ctx, e.service, e.settings)
 	}
-	for _, e := range environments(s.addresses, s.nats.Load().URL(), s.database, s.secrets, s.options.Web, s.door(), s.limits()) {
+	for _, e := range environments(s.addresses, s.nats.Load().URL(), s.database, s.secrets, s.options.Web, s.door(), s.localSettings()) {
 		if e.service == "gateway" {
 			if err := s.finishRecovery(ctx); err != nil {
 				return err

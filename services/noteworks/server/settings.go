@@ -15,7 +15,7 @@ type environmentOf struct {
 }
 
 // environments returns the services' environments in the order of their start.
-func environments(a addresses, nats string, database func(name, role, password string) string, s *secrets, web string, d door, limits map[string]string) []environmentOf {
+func environments(a addresses, nats string, database func(name, role, password string) string, s *secrets, web string, d door, local map[string]string) []environmentOf {
 	common := func(service string) map[string]string {
 		return map[string]string{
 			"OPS_ADDR":        "127.0.0.1:0",
@@ -72,14 +72,15 @@ func environments(a addresses, nats string, database func(name, role, password s
 			"TRUSTED_PROXIES": d.proxies,
 		}),
 	}
-	maps.Copy(all[0].settings, limits)
+	maps.Copy(all[0].settings, local)
 	return all
 }
 
-// limits returns higher limits for guessing if only this machine reaches the program, where everybody
-// has one address. Those in the environment come first.
-func (s *Server) limits() map[string]string {
-	if s.options.public() {
+// localSettings returns those of the user service if only this machine reaches the program, and no setting
+// speaks of a proxy: open sign-up, and higher limits for guessing, because everybody has one address. Limits
+// in the environment come first.
+func (s *Server) localSettings() map[string]string {
+	if s.options.public() || isSet(s.lookup, "TRUSTED_PROXIES") || isSet(s.lookup, "ALLOWED_ORIGINS") {
 		return nil
 	}
 	high := map[string]string{
@@ -91,6 +92,7 @@ func (s *Server) limits() map[string]string {
 		"RATE_LIMIT_ACCOUNT_BURST":      "60",
 	}
 	maps.DeleteFunc(high, func(name, _ string) bool { return isSet(s.lookup, name) })
+	high["LOCAL_ONLY"] = "true"
 	return high
 }
 

@@ -66,10 +66,12 @@ func whoCanJoin(w applied) string {
 	switch policy := w.GetPolicy(); {
 	case policy.GetSignUp() == workspacev1.SignUp_SIGN_UP_CLOSED:
 		who = "nobody"
+	case w.GetSignUpWasOpen():
+		who = "by invitation now, because other machines can reach it"
 	case policy.GetSignUp() == workspacev1.SignUp_SIGN_UP_INVITATION:
 		who = "by invitation, from the page People"
 	case len(policy.GetEmailDomains()) > 0:
-		who = "addresses at " + strings.Join(policy.GetEmailDomains(), ", ")
+		who = "verified addresses at " + strings.Join(policy.GetEmailDomains(), ", ")
 	}
 	if w.GetSignUpFixed() {
 		return who + " (set by --sign-up)"

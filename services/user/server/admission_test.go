@@ -15,8 +15,9 @@ import (
 )
 
 type invitation struct {
-	ID, Email, Code      string
-	CreatedAt, ExpiresAt time.Time
+	ID, Email, Code, Mail string
+	Replaced              bool
+	CreatedAt, ExpiresAt  time.Time
 }
 
 type invitationList struct {
@@ -69,7 +70,7 @@ func TestWhoMaySignUp(t *testing.T) {
 		{open, "ann@notexample.org", "", "email-domain-not-allowed"},
 		{open, "ann@example.org.evil.example", "", "email-domain-not-allowed"},
 		{open, "bob@example.org", "x", "invitation-invalid"},
-		{open, "bob@Example.ORG", "", ""},
+		{open, "bob@Example.ORG", "", "email-not-verified"},
 		{open, "ann@example.com", " " + codes[open] + "\n", ""},
 		{invited, "bob@example.org", "", "invitation-needed"},
 		{invited, ownerEmail(invited), "", "invitation-needed"}, // the response must not reveal who is a member
@@ -141,17 +142,6 @@ func TestAnotherInvitationReplacesTheFirst(t *testing.T) {
 		t.Errorf("open after it was used: %+v", l.Items)
 	}
 	owner.post("/api/v1/invitations", map[string]string{"email": "ANN@example.org"}).Problem(http.StatusConflict, "already-member")
-}
-
-func TestASignUpWithoutTheCodeAlsoUsesTheInvitation(t *testing.T) {
-	t.Parallel()
-	w := newWorkspace(t)
-	owner := w.owner(w.slug)
-	owner.invite("ann@example.org")
-	w.signUp("Ann")
-	if l := owner.invitations(""); len(l.Items) != 0 {
-		t.Errorf("open: %+v", l.Items)
-	}
 }
 
 func TestARevokedInvitationIsInvalid(t *testing.T) {

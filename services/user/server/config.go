@@ -38,6 +38,8 @@ type Config struct {
 	// PublicURL is for an installation with one workspace. It then answers at every host, and e-mails
 	// and identity providers lead to this address.
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
+	// LocalOnly says that only this machine reaches the service. See isLocal.
+	LocalOnly bool `env:"LOCAL_ONLY"`
 	// LocalPort is the port of the workspaces below localhost, for links that are made without a
 	// request. Only the single binary sets it.
 	LocalPort string `env:"-"`
@@ -206,4 +208,10 @@ func (c Config) passwordCost() argon2id.Params {
 		return argon2id.Params{Time: 1, Memory: 64, Threads: 1}
 	}
 	return argon2id.Default()
+}
+
+// isLocal reports whether workspaces are open until their owner chooses. An address for other machines
+// overrules LOCAL_ONLY, which may have stayed in a file of values.
+func (c *Config) isLocal() bool {
+	return c.LocalOnly && c.BaseDomain == "localhost" && c.PublicURL == ""
 }

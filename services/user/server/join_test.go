@@ -9,13 +9,12 @@ import (
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/user/server"
 )
 
 type admission struct {
-	SignUp                 string
-	EmailDomains           []string
-	Fixed, OpenToStrangers bool
+	SignUp                          string
+	EmailDomains                    []string
+	Fixed, OpenToStrangers, WasOpen bool
 }
 
 func (b *browser) admission() (a admission) {
@@ -60,9 +59,11 @@ func TestTheOwnerChoosesWhoMayJoin(t *testing.T) {
 		t.Errorf("the rules are %+v", got)
 	}
 	stranger.join("ann@example.net", "").Problem(http.StatusForbidden, "email-domain-not-allowed")
-	stranger.join("ann@example.org", "").Want(http.StatusCreated)
+	stranger.join("ann@example.org", "").Problem(http.StatusForbidden, "email-not-verified") // no mail can verify it
+	stranger.join("ann@example.org", owner.invite("ann@example.org").Code).Want(http.StatusCreated)
 
 	owner.admit("open", "@example.org").Problem(http.StatusBadRequest, "invalid-policy")
+	owner.admit("unchosen").Problem(http.StatusBadRequest, "invalid-policy")
 	owner.admit("friends").Problem(http.StatusBadRequest, "invalid-policy")
 	stranger.admit("open").Problem(http.StatusForbidden, "owner-only")
 	stranger.get("/api/v1/admission").Problem(http.StatusForbidden, "owner-only")
@@ -127,34 +128,6 @@ func TestTheListOfWorkspacesSaysWhoMayJoin(t *testing.T) {
 	w.browser("team").join("bob@example.org", "").Problem(http.StatusForbidden, "invitation-needed")
 }
 
-func TestTheOwnerLearnsThatStrangersCanJoin(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		change change
-		host   string
-		want   bool
-	}{
-		"at localhost":                     {func(*server.Config) {}, "localhost:8080", false},
-		"at a domain":                      {func(c *server.Config) { c.BaseDomain = "notes.example.org" }, "notes.example.org", true},
-		"at localhost, with a public URL":  {func(c *server.Config) { c.PublicURL = "https://notes.example.org" }, "localhost:8080", true},
-		"with a public URL on the machine": {func(c *server.Config) { c.PublicURL = "http://127.0.0.1:8080" }, "localhost:8080", false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			owner := startWorld(t, c.change).browser("default")
-			owner.host = c.host
-			owner.login(ownerEmail("default"), password).Want(http.StatusOK)
-			if got := owner.admission(); got.OpenToStrangers != c.want {
-				t.Errorf("open for anybody: %+v", got)
-			}
-			owner.admit("invitation").Want(http.StatusOK)
-			if got := owner.admission(); got.OpenToStrangers {
-				t.Errorf("by invitation: %+v", got)
-			}
-		})
-	}
-}
-
 func TestAJoinLinkAdmitsManyUntilItIsEndedReplacedOrExpired(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
@@ -183,7 +156,7 @@ func TestAJoinLinkAdmitsManyUntilItIsEndedReplacedOrExpired(t *testing.T) {
 	refused(other, first.Code)
 	owner.do(http.MethodDelete, "/api/v1/join-links/"+second.ID, nil).Want(http.StatusNoContent)
 	refused(other, second.Code)
-	if ended := owner.audited("action=invitation.deleted"); len(ended) != 1 || ended[0].Details["kind"] != "join-link" {
+	if ended := owner.audited("action=invitation.deleted"); len(ended) != 2 || ended[0].Details["kind"] != "join-link" {
 		t.Errorf("the audit log has %+v", ended)
 	}
 

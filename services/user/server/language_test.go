@@ -21,14 +21,14 @@ func TestMailAndPushFollowTheLanguageThatTheirRecipientChose(t *testing.T) {
 		t.Errorf("push: %+v", got)
 	}
 	w.say(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 2})
-	if got := office.next(); got.subject != "2 ungelesene Benachrichtigungen in Noteworks" {
+	if got := office.next(); got.subject != "2 ungelesene Benachrichtigungen in The default" {
 		t.Errorf("reminder: %+v", got)
 	}
 	inSpanish := func(r *http.Request) { r.Header.Set("Accept-Language", "es") }
 	address := map[string]string{"email": "ann@example.org"}
 	stranger := w.browser("default")
 	stranger.do(http.MethodPost, "/api/v1/auth/send-password-reset", address, inSpanish).Want(http.StatusAccepted)
-	if got := office.next(); got.subject != "Neues Passwort für Noteworks" {
+	if got := office.next(); got.subject != "Neues Passwort für The default" {
 		t.Errorf("reset: %+v", got)
 	}
 }

@@ -173,6 +173,7 @@ func startWithNotifications(t *testing.T, changes ...change) *pushWorld {
 		s.Mount(notev1connect.NewNotificationServiceHandler(w.unread, s.Options()...))
 		s.Allow("user", notev1connect.NotificationServiceGetUnreadNotificationProcedure, notev1connect.NotificationServiceCountUnreadNotificationsProcedure)
 	}))...)
+	w.owner("default").admit("open").Want(http.StatusOK) // also with a public URL
 	w.say, w.last, w.device = w.notes(), w.signUp("Zoe"), startDevice(t)
 	w.last.do(http.MethodPut, pushPath, w.device.subscription()).Want(http.StatusNoContent)
 	return w
@@ -358,7 +359,7 @@ func TestAReminderIsNotSentToWhoHasReadOrLostEverythingMeanwhile(t *testing.T) {
 	w.requireNoMail()
 	w.tell("share", ann)
 	w.say(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 1})
-	if got := office.next(); got.subject != "One unread notification in Noteworks" || len(office.letters) > 0 {
+	if got := office.next(); got.subject != "One unread notification in The default" || len(office.letters) > 0 {
 		t.Errorf("got %+v and %d more", got, len(office.letters))
 	}
 }
@@ -408,7 +409,7 @@ func TestAFollowersEmailLeadsToTheChangesAlsoAfterSigningOut(t *testing.T) {
 	w.db.Exec(t, "delete from sessions")
 	w.notes()(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 1, ChangesId: id})
 	got := office.next()
-	if got.subject != "Changes in Noteworks" || !strings.Contains(got.text, "http://localhost:8080/inbox/"+id+"\n") {
+	if got.subject != "Changes in The default" || !strings.Contains(got.text, "http://localhost:8080/inbox/"+id+"\n") {
 		t.Errorf("mail: %+v", got)
 	}
 }

@@ -145,17 +145,17 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
 	factors := s.factors(hasher, jobs)
+	invitations := invitation.Invitations{DB: s.db, Local: cfg.isLocal()}
 	sessions := &session.Sessions{
 		DB: s.db, Hasher: hasher, Signer: signer, Lifetimes: cfg.lifetimes(), Defaults: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
-		Refusals: s.limit("refusal", refusalsPerMinute, refusalsAtOnce),
+		Refusals: s.limit("refusal", refusalsPerMinute, refusalsAtOnce), Invitations: invitations,
 	}
 	workspaces := &workspace.Workspaces{
 		DB: s.db, Hasher: hasher, Notes: s.noteService(), Base: cfg.BaseDomain,
-		AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
+		AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(), Local: cfg.isLocal(),
 	}
 	job.Handle(jobs, job.Short, workspaces.Announce)
 
-	invitations := invitation.Invitations{DB: s.db}
 	groups := group.Groups{DB: s.db}
 
 	visits := link.NewVisits(s.db, s.tel.Log.With(telemetry.Component("links")))

@@ -124,7 +124,7 @@ func (w *world) config(changes ...change) server.Config {
 		"HTTP_ADDR": "127.0.0.1:0", "RPC_ADDR": "127.0.0.1:0", "OPS_ADDR": "127.0.0.1:0",
 		"DATABASE_URL":                  w.db.Config.URL.Reveal(),
 		"RPC_CALLERS":                   "operator=" + operatorToken + ",note=" + noteToken + ",admin=" + adminToken,
-		"RATE_LIMIT_ADDRESS_PER_MINUTE": "1000000", "RATE_LIMIT_ADDRESS_BURST": "1000000",
+		"RATE_LIMIT_ADDRESS_PER_MINUTE": "1000000", "RATE_LIMIT_ADDRESS_BURST": "1000000", "LOCAL_ONLY": "true",
 		"RATE_LIMIT_ACCOUNT_PER_MINUTE": "1000000", "RATE_LIMIT_ACCOUNT_BURST": "1000000",
 		"RATE_LIMIT_RENEWAL_PER_MINUTE": "1000000", "RATE_LIMIT_RENEWAL_BURST": "1000000",
 		"PASSWORD_QUEUE": "1000", "SHUTDOWN_LINGER": "0s",

@@ -53,9 +53,9 @@ workspaces:
     # The workspace's name in the app.
     title: Noteworks
     # Who can join. Open: anybody. Invite: invited people. Closed: nobody. If this and emailDomains are
-    # empty, it is Open until the owner chooses in the app.
+    # empty, the owner chooses in the app, and people need an invitation until then.
     signUp: ""
-    # People with addresses at other domains need an invitation.
+    # Verified addresses at these domains need no invitation.
     emailDomains: []
     owner:
       email: owner@noteworks.example

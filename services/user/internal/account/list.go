@@ -70,7 +70,7 @@ func (s Accounts) List(ctx context.Context, by person.Actor, q Query) (Page, err
 
 func (q Query) matching(tx *gorm.DB) *gorm.DB {
 	if q.Email != "" {
-		tx = tx.Where("email = ?", q.Email)
+		tx = tx.Where("email in ?", q.Email.Spellings())
 	}
 	if q.Text != "" {
 		literal := strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`).Replace(strings.ToLower(q.Text))

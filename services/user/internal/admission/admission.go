@@ -3,64 +3,12 @@
 package admission
 
 import (
-	"slices"
-	"strings"
 	"time"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 )
-
-// SignUp says who can join.
-type SignUp string
-
-// Open: anybody. Invited: people with an invitation. Closed: nobody.
-const (
-	Open    SignUp = "open"
-	Invited SignUp = "invitation"
-	Closed  SignUp = "closed"
-)
-
-// Rules are a workspace's rules for joining.
-type Rules struct {
-	SignUp SignUp
-	// EmailDomains are the domains whose addresses need no invitation; empty means all.
-	EmailDomains []string
-}
-
-// Same reports whether both rules are equal. Their domains must be sorted.
-func (r Rules) Same(other Rules) bool {
-	return r.SignUp == other.SignUp && slices.Equal(r.EmailDomains, other.EmailDomains)
-}
-
-// AtMost returns the stricter of r and a ceiling, which may be empty.
-func (r Rules) AtMost(ceiling SignUp) Rules {
-	byStrictness := []SignUp{Open, Invited, Closed}
-	if slices.Index(byStrictness, ceiling) > slices.Index(byStrictness, r.SignUp) {
-		return Rules{SignUp: ceiling}
-	}
-	return r
-}
-
-// Stricter returns rules that admit only people whom both r and other admit.
-func (r Rules) Stricter(other Rules) Rules {
-	switch {
-	case r.AtMost(other.SignUp).SignUp != r.SignUp:
-		return other
-	case r.SignUp != Open || len(other.EmailDomains) == 0:
-		return r
-	case len(r.EmailDomains) == 0:
-		return other
-	}
-	common := slices.DeleteFunc(slices.Clone(r.EmailDomains), func(domain string) bool {
-		return !slices.Contains(other.EmailDomains, domain)
-	})
-	if len(common) == 0 {
-		return Rules{SignUp: Invited}
-	}
-	return Rules{SignUp: Open, EmailDomains: common}
-}
 
 // JoinRequest is a request to join.
 type JoinRequest struct {
@@ -70,16 +18,21 @@ type JoinRequest struct {
 	// Verified means that the address is known to be the person's. Then an invitation for it needs
 	// no code.
 	Verified bool
-	At       time.Time
+	// Colleague means that the person comes from an identity provider that is not open to the public.
+	Colleague bool
+	At        time.Time
 }
 
 // Conditions is the state of the workspace that decides about a join request.
 type Conditions struct {
+	// Rules must be resolved.
 	Rules   Rules
 	Members person.MemberLimit
-	// Invited means that there is an open invitation for this address, with this code unless the
-	// address is verified, or a join link with this code.
-	Invited bool
+	// Pending means that the address has an open invitation. Invited means that the request also has its
+	// code, or that the address is verified.
+	Pending, Invited bool
+	// JoinLink means that the request has the code of the join link.
+	JoinLink bool
 }
 
 // Reasons to refuse a join request.
@@ -91,28 +44,43 @@ var (
 		"This invitation is for another address, or it was used, replaced or revoked, or it has expired. Please ask the workspace's owner for a new one.").WithField("invitation")
 	ErrDomain = errs.Forbidden("email-domain-not-allowed",
 		"Addresses at this domain need an invitation. Please use another address, or ask the workspace's owner for an invitation.").WithField("email")
+	ErrUnverified = errs.Forbidden("email-not-verified",
+		"This address must be verified first. Please sign in with the identity provider, if there is one, "+
+			"or ask the workspace's owner for an invitation.").WithField("email")
+	ErrNoDomains      = errs.Conflict("no-email-domains", "Anybody can sign up here, without an invitation.")
+	ErrAddressInvited = errs.Forbidden("address-invited",
+		"This address has an invitation of its own. Please open that link, or ask for a new one.").WithField("email")
 )
 
 // Admit returns nil if the person can join, otherwise the reason. An invitation overrides all rules
-// except Closed and the limit of people.
+// except Closed and the limit of people. An invited address can join in no other way, because its
+// invitation may be a guest's.
 func (c Conditions) Admit(a JoinRequest) error {
-	switch {
-	case c.Rules.SignUp == Closed:
-		return ErrClosed
-	case c.Invited:
-	case a.Code != onetime.None:
-		return ErrInvitationInvalid
-	case c.Rules.SignUp == Invited:
-		return ErrInvitationNeeded
-	case !c.Rules.allows(a.Email):
-		return ErrDomain
+	if err := c.refusal(a); err != nil {
+		return err
+	}
+	if c.Pending && !c.Invited {
+		return ErrAddressInvited
 	}
 	return c.Members.Check()
 }
 
-// allows reports whether an address needs no invitation because of its domain. A subdomain is a
-// different domain.
-func (r Rules) allows(address person.Email) bool {
-	_, domain, _ := strings.Cut(string(address), "@")
-	return len(r.EmailDomains) == 0 || slices.Contains(r.EmailDomains, domain)
+func (c Conditions) refusal(a JoinRequest) error {
+	switch {
+	case c.Rules.SignUp == Closed:
+		return ErrClosed
+	case c.Invited, c.JoinLink:
+		return nil
+	case a.Code != onetime.None:
+		return ErrInvitationInvalid
+	case c.Rules.SignUp == Provider && a.Colleague:
+		return nil
+	case c.Rules.SignUp != Open:
+		return ErrInvitationNeeded
+	case !c.Rules.Allows(a.Email):
+		return ErrDomain
+	case c.Rules.byDomain() && !a.Verified:
+		return ErrUnverified
+	}
+	return nil
 }

@@ -40,6 +40,7 @@ func (a Part) access(tx *gorm.DB, in workspace.Workspace) (*archivev1.Access, er
 		return nil, err
 	}
 	policy := in.Policy
+	policy.Admission = a.Workspaces.Admission(in)
 	access := &archivev1.Access{
 		Accounts: n.Accounts, PeopleWithoutScim: n.WithoutScim, ConnectedApps: n.Apps,
 		SignUp: string(policy.Admission.SignUp), HasEmailDomains: len(policy.Admission.EmailDomains) > 0,

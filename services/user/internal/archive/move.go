@@ -11,7 +11,7 @@ func Moved() []pgcopy.Table {
 	return []pgcopy.Table{
 		pgcopy.Table{
 			Name: "workspaces", Columns: []string{
-				"created_at", "own_admission", "scim_hash", "scim_since", "second_factor", "apps_forbidden",
+				"created_at", "own_admission", "was_open", "scim_hash", "scim_since", "second_factor", "apps_forbidden",
 				"backed_up_at", "backup_failure", "backup_expected_at",
 			}, Order: "created_at", WorkspaceColumn: "id",
 		}.Updating(),
@@ -32,6 +32,7 @@ func Moved() []pgcopy.Table {
 		}.Whole(),
 		pgcopy.Table{Name: "connected_apps", Order: "token_id"}.Whole(),
 		pgcopy.Table{Name: "app_secrets", Order: "hash"}.Whole(),
+		pgcopy.Table{Name: "invitations", Columns: []string{"id", "mail"}, Order: "id"}.Updating("id"),
 		pgcopy.Table{Name: "mail", Order: "id", Encrypted: "body"}.Whole(),
 		pgcopy.Jobs(mail.Send{}.Kind()),
 	}

@@ -16,14 +16,14 @@ import (
 
 // rules are what the owner has chosen in the app. For joining, a stricter rule of the administrator counts.
 type rules struct {
-	SignUp        admission.SignUp `json:"sign_up"`
-	EmailDomains  []string         `json:"email_domains"`
-	SecondFactor  bool             `json:"second_factor"`
-	AppsForbidden bool             `json:"apps_forbidden"`
+	SignUp        string   `json:"sign_up"`
+	EmailDomains  []string `json:"email_domains"`
+	SecondFactor  bool     `json:"second_factor"`
+	AppsForbidden bool     `json:"apps_forbidden"`
 }
 
 // unknownRules stand in for those of an archive that has none.
-func unknownRules() rules { return rules{SignUp: admission.Invited} }
+func unknownRules() rules { return rules{SignUp: string(admission.Invited)} }
 
 func readRules(tx *gorm.DB) (rules, error) {
 	own, err := workspace.ReadStrictestAdmission(tx)
@@ -32,7 +32,7 @@ func readRules(tx *gorm.DB) (rules, error) {
 	}
 	row, err := workspace.ReadRestrictions(tx)
 	return rules{
-		SignUp: own.SignUp, EmailDomains: append([]string{}, own.EmailDomains...),
+		SignUp: own.StoredName(), EmailDomains: append([]string{}, own.EmailDomains...),
 		SecondFactor: row.SecondFactor, AppsForbidden: row.AppsForbidden,
 	}, err
 }
@@ -67,6 +67,5 @@ func (a Part) restoreRules(tx *gorm.DB, in workspace.Workspace, archived rules) 
 	if err := restrictions.AddTo(tx); err != nil {
 		return fmt.Errorf("write the rules: %w", err)
 	}
-	joining := admission.Rules{SignUp: archived.SignUp, EmailDomains: archived.EmailDomains}
-	return a.Workspaces.RestoreAdmission(tx, in, joining)
+	return a.Workspaces.RestoreAdmission(tx, in, admission.FromStored(archived.SignUp, archived.EmailDomains))
 }

@@ -48,7 +48,10 @@ func Tables() []pgcopy.Table {
 		},
 		{Name: "group_members", Columns: []string{"group_id", "person_id"}, Order: "group_id, person_id"},
 		{
-			Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at", "guest", "created_by"}, Order: "id",
+			Name: "invitations", Order: "id",
+			Columns: []string{
+				"id", "email", "code_hash", "created_at", "expires_at", "guest", "created_by", "mailed_hash", "member_shares",
+			},
 			// Earlier archives do not say who has invited.
 			In: map[string]string{"created_by": `coalesce(r.created_by,
 				(select id from people where own(workspace_id) and id::text = r.guest -> 'shares' -> 0 ->> 'by'),

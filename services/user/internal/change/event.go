@@ -170,6 +170,13 @@ type (
 		Code       onetime.Code
 		Post       mail.Post
 	}
+	// InvitationRequested means that somebody asks for an invitation to their own address.
+	InvitationRequested struct {
+		Invitation string
+		Email      person.Email
+		Code       onetime.Code
+		Post       mail.Post
+	}
 	// InvitationRevoked means that an invitation or the join link was deleted.
 	InvitationRevoked struct {
 		Invitation string
@@ -244,6 +251,7 @@ func (TokenRevoked) domainEvent()         {}
 func (LinkCreated) domainEvent()          {}
 func (LinkRevoked) domainEvent()          {}
 func (Invited) domainEvent()              {}
+func (InvitationRequested) domainEvent()  {}
 func (InvitationRevoked) domainEvent()    {}
 func (NoteDeleted) domainEvent()          {}
 func (SCIMTokenCreated) domainEvent()     {}

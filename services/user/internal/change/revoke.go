@@ -90,7 +90,8 @@ func emailLink(tx *gorm.DB, r revocation) ([]Event, error) {
 
 func scimToken(tx *gorm.DB, r revocation) ([]Event, error) { return RevokeSCIMToken(tx, r.by) }
 
-// naming is all that names a note, whoever has issued it: links, tokens, apps and invitations.
+// naming is all that names a note, whoever has issued it: links, tokens, apps, and the invitations of
+// guests who would get nothing else.
 func naming(note string) credential {
 	return func(tx *gorm.DB, _ revocation) ([]Event, error) {
 		links, err := RevokeLinks(tx.Where("note_id = ?", note), "")
@@ -101,7 +102,8 @@ func naming(note string) credential {
 		if err != nil {
 			return nil, err
 		}
-		invitations, err := RevokeInvitations(tx.Where("guest -> 'shares' @> jsonb_build_array(jsonb_build_object('note', ?::text))", note), "")
+		invitations, err := RevokeInvitations(
+			tx.Where("guest -> 'shares' -> 0 ->> 'note' = ? and jsonb_array_length(guest -> 'shares') = 1", note), "")
 		return slices.Concat(links, tokens, invitations), err
 	}
 }

@@ -133,7 +133,9 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 		f.records(audit.LinkEnded, audit.Note, e.Note, linkDetails(e.Link, e.Site)...).ActorID = e.By
 	case Invited:
 		f.records(audit.InvitationCreated, audit.Invitation, e.Invitation).Details = invitationDetails(e.Email, e.Guest)
-		f.mail = e.Post.Invitation(e.Email, e.Inviter, e.Code)
+		f.mail = e.Post.Invitation(e.Invitation, e.Email, e.Inviter, e.Code)
+	case InvitationRequested: // no audit entry, because anybody can cause it
+		f.mail = e.Post.Invitation(e.Invitation, e.Email, "", e.Code)
 	case InvitationRevoked:
 		entry := f.records(audit.InvitationDeleted, audit.Invitation, e.Invitation)
 		entry.ActorID, entry.Details = e.By, invitationDetails(e.Email, false)

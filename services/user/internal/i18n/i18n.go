@@ -58,8 +58,8 @@ func Accepted(header string) Language {
 
 // Values fill the placeholders of a text. Count also selects the plural form.
 type Values struct {
-	Name, Link string
-	Count      int
+	Name, Link, Workspace string
+	Count                 int
 }
 
 // Text returns the text with this id, or "" if English has none either.

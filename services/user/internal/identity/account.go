@@ -32,6 +32,8 @@ type Account struct {
 	EmailVerified Verification
 	// Private means that the organisation of the address does not manage the account.
 	Private bool
+	// Public means that anybody can get an account at the provider.
+	Public bool
 	// Groups are the person's groups at the provider; nil if it does not name them. TooManyGroups may be why.
 	Groups        []string
 	TooManyGroups bool

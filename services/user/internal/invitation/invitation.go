@@ -6,11 +6,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/admission"
@@ -36,12 +34,20 @@ type Invitation struct {
 	ID        ID
 	Workspace tenant.ID `gorm:"column:workspace_id"`
 	Email     person.Email
-	CodeHash  []byte
-	CreatedBy person.ID
-	CreatedAt time.Time
-	ExpiresAt time.Time
+	// CodeHash is empty if the person has requested the invitation themselves.
+	CodeHash []byte
+	// MailedHash is of the code that they have requested; nil if they have not.
+	MailedHash []byte
+	CreatedBy  person.ID `gorm:"default:null"`
+	CreatedAt  time.Time
+	ExpiresAt  time.Time
 	// Guest is nil for a member.
-	Guest *Guest `gorm:"serializer:json"`
+	Guest        *Guest                `gorm:"serializer:json"`
+	MemberShares []person.PendingShare `gorm:"serializer:json"`
+	// Mail is empty if none was written.
+	Mail mail.Status
+	// Replaced is only set in a new invitation, if it has replaced an open one.
+	Replaced bool `gorm:"-"`
 }
 
 // Errors that callers distinguish.
@@ -49,34 +55,56 @@ var (
 	ErrNotFound = errs.NotFound("not-found", "This invitation does not exist.")
 	ErrMember   = errs.Conflict("already-member",
 		"This e-mail address already has an account here. The person can sign in; if they are deactivated, you can reactivate them.").WithField("email")
+	ErrInvited = errs.Conflict("already-invited",
+		"This address has an open invitation. A new one would revoke its link.").WithField("email")
 )
 
 // Invitations has the use cases for invitations.
-type Invitations struct{ DB *postgres.DB }
+type Invitations struct {
+	DB *postgres.DB
+	// Local is as in workspace.Workspaces.
+	Local bool
+}
 
-// Invite creates an invitation for an address and replaces an earlier one. Only this call returns
-// the code, and post sends it to the address. as is nil for a member.
-func (s Invitations) Invite(ctx context.Context, by person.Actor, address string, as *GuestParams, post mail.Post) (Invitation, onetime.Code, error) {
-	email, err := person.ParseEmail(address)
+// CreateParams is the unchecked input for an invitation.
+type CreateParams struct {
+	Email string
+	// Guest is nil for a member.
+	Guest *GuestParams
+	// Replace allows to replace an open invitation for the address. Without it, that is ErrInvited.
+	Replace bool
+}
+
+// Invite creates an invitation for an address. Only this call returns the code, and post sends it to the
+// address.
+func (s Invitations) Invite(
+	ctx context.Context, by person.Actor, params CreateParams, post mail.Post,
+) (Invitation, onetime.Code, error) {
+	email, err := person.ParseEmail(params.Email)
 	if err := cmp.Or(by.Require(person.ManagePeople), err); err != nil {
 		return Invitation{}, onetime.None, err
 	}
 	now := s.DB.Now()
 	i := Invitation{Email: email, CreatedAt: now, ExpiresAt: now.Add(lifetime)}
-	if i.Guest, err = as.guest(by.ID, now); err != nil {
+	if i.Guest, err = params.Guest.guest(by.ID, now); err != nil {
 		return Invitation{}, onetime.None, err
 	}
 	if i.Guest != nil && !i.Guest.Until.IsZero() && i.Guest.Until.Before(i.ExpiresAt) {
 		i.ExpiresAt = i.Guest.Until
 	}
-	return s.issue(ctx, by, i, post)
+	return s.issue(ctx, by, i, params.Replace, post)
 }
 
 // issue completes an invitation and saves it.
-func (s Invitations) issue(ctx context.Context, by person.Actor, i Invitation, post mail.Post) (Invitation, onetime.Code, error) {
+func (s Invitations) issue(
+	ctx context.Context, by person.Actor, i Invitation, replace bool, post mail.Post,
+) (Invitation, onetime.Code, error) {
 	code := onetime.New()
 	i.ID, i.Workspace, i.CreatedBy, i.CodeHash = postgres.NewID[ID](), by.Workspace, by.ID, code.Hash()
-	return i, code, change.Do(ctx, s.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+	if post.Sends() {
+		i.Mail = mail.Waiting
+	}
+	err := change.Do(ctx, s.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
 		if policy, err := workspace.LockPolicy(tx); err != nil || policy.Admission.SignUp == admission.Closed {
 			return nil, cmp.Or[error](err, admission.ErrClosed)
 		}
@@ -87,23 +115,38 @@ func (s Invitations) issue(ctx context.Context, by person.Actor, i Invitation, p
 		if _, err := person.ByEmail(tx, i.Email); !errors.Is(err, person.ErrNotFound) {
 			return nil, cmp.Or[error](err, ErrMember)
 		}
-		invited := change.Invited{Invitation: string(i.ID), Email: i.Email, Guest: i.Guest != nil, Inviter: by.Name, Code: code, Post: post}
-		return []change.Event{invited}, replace(tx, i)
+		events, err := i.takePlace(tx, replace)
+		if err != nil {
+			return nil, err
+		}
+		return append(events, change.Invited{
+			Invitation: string(i.ID), Email: i.Email, Guest: i.Guest != nil, Inviter: by.Name, Code: code, Post: post,
+		}), tx.Create(&i).Error
 	})
+	return i, code, err
 }
 
-// replace saves i in place of an earlier invitation for its address, and deletes expired ones.
-func replace(tx *gorm.DB, i Invitation) error {
-	var old []Invitation
-	if err := tx.Clauses(clause.Returning{}).Where("email = ? or expires_at <= ?", i.Email, i.CreatedAt).Delete(&old).Error; err != nil {
-		return err
+// takePlace revokes an open invitation for the address of i, which inherits from it.
+func (i *Invitation) takePlace(tx *gorm.DB, replace bool) ([]change.Event, error) {
+	earlier, err := lockOpen(tx, i.Email, i.CreatedAt)
+	if i.Replaced = earlier.ID != ""; err != nil || !i.Replaced {
+		return nil, err
 	}
-	if at := slices.IndexFunc(old, func(o Invitation) bool { return o.ExpiresAt.After(i.CreatedAt) }); at >= 0 {
-		if err := i.Guest.inherit(old[at].Guest, i.CreatedBy); err != nil {
-			return err
-		}
+	if !replace {
+		return nil, ErrInvited
 	}
-	return tx.Create(&i).Error
+	if err := i.inherit(earlier); err != nil {
+		return nil, err
+	}
+	return change.RevokeInvitations(tx.Where("id = ?", earlier.ID), i.CreatedBy)
+}
+
+// lockOpen returns the open invitation for an address, or the zero value. It deletes all expired ones.
+func lockOpen(tx *gorm.DB, email person.Email, now time.Time) (Invitation, error) {
+	if err := tx.Where("expires_at <= ?", now).Delete(&Invitation{}).Error; err != nil {
+		return Invitation{}, err
+	}
+	return postgres.Take[Invitation](postgres.ForUpdate(tx).Where("email in ?", email.Spellings()), nil)
 }
 
 // Page is a part of a list. Next is the position to continue from; empty at the end.

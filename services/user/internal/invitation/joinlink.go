@@ -28,7 +28,8 @@ func (s Invitations) CreateJoinLink(ctx context.Context, by person.Actor, days i
 		return Invitation{}, onetime.None, errs.Invalid("invalid-expiry", "A join link lasts 1 to %d days.", maxLinkDays).WithField("expiresInDays")
 	}
 	now := s.DB.Now()
-	return s.issue(ctx, by, Invitation{Email: Anybody, CreatedAt: now, ExpiresAt: now.Add(time.Duration(days) * 24 * time.Hour)}, mail.Post{})
+	link := Invitation{Email: Anybody, CreatedAt: now, ExpiresAt: now.Add(time.Duration(days) * 24 * time.Hour)}
+	return s.issue(ctx, by, link, true, mail.Post{})
 }
 
 // JoinLinks returns the join link if there is one that has not expired.

@@ -120,6 +120,18 @@ func add(tx *gorm.DB, l Link) error {
 	return tx.Create(&l).Error
 }
 
+// Granting returns the notes whose shares hold for one that the actor sees: itself, and those above.
+func (l Links) Granting(ctx context.Context, by person.Actor, note NoteID) ([]string, error) {
+	if l.Notes == nil {
+		return nil, nil
+	}
+	may, err := l.Notes.MayShare(ctx, by.Workspace, note, by.ID)
+	if _, sees := may[by.ID]; err != nil || !sees {
+		return nil, cmp.Or[error](err, ErrNoNote)
+	}
+	return []string{string(note)}, nil
+}
+
 // RequireSharer returns an error unless the actor may share the note.
 func (l Links) RequireSharer(ctx context.Context, by person.Actor, note NoteID) error {
 	if l.Notes == nil {

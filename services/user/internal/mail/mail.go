@@ -25,6 +25,8 @@ type Message struct {
 	Reminds person.ID `json:",omitempty"`
 	// Unsubscribe is the page on which such messages are turned off, if they can be.
 	Unsubscribe string `json:",omitempty"`
+	// Invitation is the id of the invitation that the message carries, if any. It is sent only while that is open.
+	Invitation string `json:",omitempty"`
 }
 
 // Quoting returns the message with a line for each text before its own.
@@ -44,7 +46,12 @@ type Post struct {
 	Language i18n.Language
 	// Origin is the workspace's address for links, such as https://notes.example.org.
 	Origin string
+	// Workspace is its title.
+	Workspace string
 }
+
+// Sends reports whether e-mail is sent.
+func (p Post) Sends() bool { return p.Origin != "" }
 
 // For returns the Post in the language that a person chose, if they did.
 func (p Post) For(who person.Person) Post {
@@ -53,22 +60,30 @@ func (p Post) For(who person.Person) Post {
 }
 
 func (p Post) texts(name string, v i18n.Values) (subject, text string) {
+	v.Workspace = p.Workspace
 	return p.Language.Text("mail."+name+".subject", v), p.Language.Text("mail."+name+".text", v) + "\n"
 }
 
 // message returns nil if no e-mail is sent.
 func (p Post) message(to person.Email, name string, v i18n.Values) *Message {
-	if p.Origin == "" {
+	if !p.Sends() {
 		return nil
 	}
 	subject, text := p.texts(name, v)
 	return &Message{To: to, Subject: subject, Text: text}
 }
 
-// Invitation returns the message for a person whom by invites.
-func (p Post) Invitation(to person.Email, by person.Name, code onetime.Code) *Message {
-	link := p.Origin + "/sign-up#invitation=" + string(code)
-	return p.message(to, "invitation", i18n.Values{Name: string(by), Link: link})
+// Invitation returns the message for a person whom by invites. Without by, they have requested it.
+func (p Post) Invitation(id string, to person.Email, by person.Name, code onetime.Code) *Message {
+	name := "invitation"
+	if by == "" {
+		name = "requested"
+	}
+	m := p.message(to, name, i18n.Values{Name: string(by), Link: p.Origin + "/sign-up#invitation=" + string(code)})
+	if m != nil {
+		m.Invitation = id
+	}
+	return m
 }
 
 // ResetPath returns the link for a new password, without the workspace's address.

@@ -74,7 +74,8 @@ func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wo
 	}
 	err := tx.Table("people p").
 		Select("p.email", "coalesce(s.origin, p.mail_origin) as origin",
-			"coalesce(nullif(p.language, ''), s.language, p.mail_language) as language").
+			"coalesce(nullif(p.language, ''), s.language, p.mail_language) as language", "w.title as workspace").
+		Joins("join workspaces w on w.id = p.workspace_id").
 		Joins("left join sessions s on own(s.workspace_id) and s.person_id = p.id and s.origin <> ''").
 		Where("p.id = ? and p.active and not p.mail_muted and coalesce(s.origin, p.mail_origin) is not null", who).
 		Order("s.created_at desc").Limit(1).Find(&to).Error
@@ -102,7 +103,33 @@ func Find(ctx context.Context, db *postgres.DB, in tenant.ID, id string) (m Mess
 	return m, true, err
 }
 
-// Delete deletes a message that waits.
-func Delete(ctx context.Context, db *postgres.DB, in tenant.ID, id string) error {
-	return db.In(ctx, in, func(tx *gorm.DB) error { return tx.Delete(&row{ID: id}).Error })
+// Status is what became of an invitation's message.
+type Status string
+
+// Sent means that the mail server has accepted it, and Failed that it was given up.
+const (
+	Waiting Status = "waiting"
+	Sent    Status = "sent"
+	Failed  Status = "failed"
+)
+
+// IsObsolete reports whether m carries an invitation that is no longer open.
+func IsObsolete(ctx context.Context, db *postgres.DB, in tenant.ID, m Message) (bool, error) {
+	if m.Invitation == "" {
+		return false, nil
+	}
+	return postgres.Get(ctx, db, in, func(tx *gorm.DB) (bool, error) {
+		open, err := postgres.Count(tx.Table("invitations").Where("id = ? and expires_at > ?", m.Invitation, db.Now()))
+		return open == 0, err
+	})
+}
+
+// Finish deletes a message that waits, and notes the outcome in its invitation.
+func Finish(ctx context.Context, db *postgres.DB, in tenant.ID, m Message, outcome Status) error {
+	return db.In(ctx, in, func(tx *gorm.DB) error {
+		if err := tx.Delete(&row{ID: m.ID}).Error; err != nil || m.Invitation == "" {
+			return err
+		}
+		return tx.Table("invitations").Where("id = ?", m.Invitation).Update("mail", outcome).Error
+	})
 }

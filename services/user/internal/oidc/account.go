@@ -84,6 +84,7 @@ func (c *Client) Finish(ctx context.Context, at identity.Provider, callback, cod
 	return identity.Account{
 		ID: identity.ID{Issuer: at.Issuer, Subject: id.Subject}, Email: said.Email, Name: said.Name, EmailVerified: said.verification(), Groups: said.groups(),
 		Session: said.Session, Refresh: identity.Secret(token.RefreshToken), Expires: id.Expiry,
+		Public:        p.google,
 		Private:       p.google && said.HostedDomain == "" && !slices.Contains([]string{"gmail.com", "googlemail.com"}, domain),
 		TooManyGroups: said.Groups == nil && said.Elsewhere["groups"] != nil,
 	}, nil

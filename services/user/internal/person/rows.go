@@ -20,7 +20,7 @@ func ByID(tx *gorm.DB, id ID) (Person, error) {
 
 // ByEmail is ByID for an address.
 func ByEmail(tx *gorm.DB, email Email) (Person, error) {
-	return postgres.Take[Person](tx.Where("email = ?", email), ErrNotFound)
+	return postgres.Take[Person](tx.Where("email in ?", email.Spellings()), ErrNotFound)
 }
 
 // Lock is ByID, and locks the person until tx ends.

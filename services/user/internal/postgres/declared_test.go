@@ -32,6 +32,8 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 		{Is: pgtest.Moved, Why: "the token for SCIM", Columns: columns{"workspaces": "scim_hash scim_since"}},
 		// They would come twice.
 		{Is: pgtest.Moved, Why: "waiting e-mails", Columns: columns{"mail": "id body created_at"}, Jobs: "send-mail"},
+		{Is: pgtest.Moved, Why: "whether an invitation's e-mail was sent", Columns: columns{"invitations": "mail"}},
+		{Is: pgtest.Moved, Why: "the notice that sign-up has closed", Columns: columns{"workspaces": "was_open"}},
 		// They lead to the old address, and expire soon.
 		{Is: pgtest.Moved, Why: "links for a new password or e-mail address", Columns: columns{
 			"people": "reset_hash reset_until next_email next_email_hash next_email_until",

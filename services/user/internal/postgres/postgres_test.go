@@ -58,11 +58,12 @@ func startWorld(t *testing.T) *world {
 	events := outbox.New(w.db.DB, nil, outbox.Config{Stream: event.StreamUser, Source: "user"}, telemetry.Discard())
 	w.data = &postgres.DB{DB: w.db.DB, Outbox: events, Now: time.Now}
 	hasher := argon2id.New(argon2id.Params{Time: 1, Memory: 64, Threads: 1}, argon2id.Limits{Parallel: 4, Queue: 1000})
-	w.workspaces = &workspace.Workspaces{DB: w.data, Hasher: hasher}
+	w.workspaces = &workspace.Workspaces{DB: w.data, Hasher: hasher, Local: true}
 	w.accounts = account.Accounts{DB: w.data, Hasher: hasher}
-	w.invitations = invitation.Invitations{DB: w.data}
+	w.invitations = invitation.Invitations{DB: w.data, Local: true}
 	w.sessions = &session.Sessions{
-		DB: w.data, Hasher: hasher, Signer: signer{}, Lifetimes: session.Lifetimes{Absolute: time.Hour, Idle: time.Hour},
+		Invitations: w.invitations,
+		DB:          w.data, Hasher: hasher, Signer: signer{}, Lifetimes: session.Lifetimes{Absolute: time.Hour, Idle: time.Hour},
 		Defaults: identity.Methods{Password: true}, Factors: factor.Factors{DB: w.data},
 	}
 	return w
@@ -114,7 +115,8 @@ func (w *world) verify(ctx context.Context, in tenant.ID, who person.Actor) (per
 
 func (w *world) invite(t *testing.T, in tenant.ID, email string) (invitation.Invitation, onetime.Code) {
 	t.Helper()
-	i, code, err := w.invitations.Invite(t.Context(), w.ownerOf(t, in), email, nil, mail.Post{})
+	i, code, err := w.invitations.Invite(t.Context(), w.ownerOf(t, in),
+		invitation.CreateParams{Email: email, Replace: true}, mail.Post{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -320,7 +322,7 @@ func TestConcurrentSignUpsDoNotExceedTheMembersLimit(t *testing.T) {
 	}
 }
 
-// TestWorkspacesFromBeforePolicies are open, without limits, and without an administrator.
+// TestWorkspacesFromBeforePolicies have no choice of who can join, are without limits, and without an administrator.
 func TestWorkspacesFromBeforePolicies(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
@@ -329,7 +331,7 @@ func TestWorkspacesFromBeforePolicies(t *testing.T) {
 	w.db.Exec(t, "insert into slugs (slug, workspace_id) values ('old', $1)", id)
 	old, err := w.workspaces.Find(t.Context(), tenant.ID(id))
 	if err != nil || old.Claim != old.ID || old.Version != 3 || old.Administrator != "" || old.Host != "" || old.Suspended() ||
-		old.Policy.Admission.SignUp != admission.Open || old.Policy.Limits != (workspace.Limits{}) {
+		old.Policy.Admission.SignUp != admission.Unchosen || old.Policy.Limits != (workspace.Limits{}) {
 		t.Errorf("it is %+v, %v", old, err)
 	}
 }

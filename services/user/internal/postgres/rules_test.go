@@ -42,6 +42,7 @@ func (w *world) archiveOf(t *testing.T, id tenant.ID, rules string) *entries {
 func TestARestoreKeepsTheStricterRuleForJoining(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
+	w.workspaces.Local = false
 	from, part := w.apply(t, "from"), archive.Part{DB: w.data, Workspaces: w.workspaces}
 	at := func(domains ...string) admission.Rules {
 		return admission.Rules{SignUp: admission.Open, EmailDomains: domains}
@@ -49,7 +50,8 @@ func TestARestoreKeepsTheStricterRuleForJoining(t *testing.T) {
 	open, invited := at(), admission.Rules{SignUp: admission.Invited}
 	closed := admission.Rules{SignUp: admission.Closed}
 	const (
-		wasOpen, wasClosed = `{"sign_up":"open"}`, `{"sign_up":"closed"}`
+		wasOpen, wasClosed = `{"sign_up":"anybody"}`, `{"sign_up":"closed"}`
+		hadNoChoice        = `{"sign_up":"open"}`
 		hadDomains         = `{"sign_up":"open","email_domains":["a.org","b.org"]}`
 	)
 	for slug, c := range map[string]struct {
@@ -59,6 +61,9 @@ func TestARestoreKeepsTheStricterRuleForJoining(t *testing.T) {
 		want     admission.Rules
 	}{
 		"both-open":         {archived: wasOpen, chosen: open, want: open},
+		"no-choice":         {archived: hadNoChoice, chosen: open, want: admission.Rules{SignUp: admission.Unchosen}},
+		"no-choice-domains": {archived: hadNoChoice, chosen: at("c.org"), want: at("c.org")},
+		"provider-domains":  {archived: `{"sign_up":"provider"}`, chosen: at("c.org"), want: invited},
 		"archive-closed":    {archived: wasClosed, chosen: invited, want: closed},
 		"target-closed":     {archived: wasOpen, chosen: closed, want: closed},
 		"archive-domains":   {archived: hadDomains, chosen: open, want: at("a.org", "b.org")},

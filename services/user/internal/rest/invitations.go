@@ -35,13 +35,20 @@ func (a *API) ListInvitations(ctx context.Context, request userrest.ListInvitati
 	}
 	answer := userrest.ListInvitations200JSONResponse{Items: make([]userrest.Invitation, 0, len(page.Invitations))}
 	for _, i := range page.Invitations {
-		answer.Items = append(answer.Items, userrest.Invitation{Id: string(i.ID), Email: string(i.Email), CreatedAt: i.CreatedAt.UTC(), ExpiresAt: i.ExpiresAt.UTC(), Guest: new(i.Guest != nil)})
+		answer.Items = append(answer.Items, invitationOf(i))
 	}
 	if page.Next != "" {
 		next := bound.cursor(person.Position{ID: person.ID(page.Next)})
 		answer.NextCursor = &next
 	}
 	return answer, nil
+}
+
+func invitationOf(i invitation.Invitation) userrest.Invitation {
+	return userrest.Invitation{
+		Id: string(i.ID), Email: string(i.Email), CreatedAt: i.CreatedAt.UTC(), ExpiresAt: i.ExpiresAt.UTC(),
+		Guest: new(i.Guest != nil), Mail: call.UnlessZero(string(i.Mail)),
+	}
 }
 
 // invitationsOf returns the cursor binding of a workspace's invitations, which are ordered by id
@@ -56,7 +63,12 @@ func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvit
 		return nil, err
 	}
 	me := call.Actor(ctx)
-	made, code, err := a.Invitations.Invite(ctx, me, request.Body.Email, as, a.PostOf(c).For(me.Person))
+	post, err := a.PostOf(c, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
+	params := invitation.CreateParams{Email: request.Body.Email, Guest: as, Replace: *cmp.Or(request.Body.Replace, new(true))}
+	made, code, err := a.Invitations.Invite(ctx, me, params, post.For(me.Person))
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +76,7 @@ func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvit
 	c.Header("Cache-Control", "no-store")
 	return userrest.CreateInvitation201JSONResponse{
 		Id: string(made.ID), Email: string(made.Email), CreatedAt: made.CreatedAt.UTC(), ExpiresAt: made.ExpiresAt.UTC(), Code: string(code), Sent: &a.SendsMail,
-		Guest: new(as != nil),
+		Guest: new(as != nil), Mail: call.UnlessZero(string(made.Mail)), Replaced: &made.Replaced,
 	}, nil
 }
 

@@ -15,7 +15,7 @@ const linkPath = "/p/"
 
 // ReadingPosts returns the paths of the operations that are a POST only to keep a link's secret out of the address.
 func ReadingPosts() []string {
-	return []string{"/api/v1/links/open", "/api/v1/links/pages", "/api/v1/links/file"}
+	return []string{"/api/v1/links/open", "/api/v1/links/pages", "/api/v1/links/file", "/api/v1/auth/invitation"}
 }
 
 // ListLinks returns the public links of a note.

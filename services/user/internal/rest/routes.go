@@ -17,6 +17,7 @@ import (
 //
 //	GET  /api/v1/workspace
 //	POST /api/v1/auth/{register,login,send-password-reset,reset-password,refresh,logout}
+//	POST /api/v1/auth/{invitation,send-invitation}
 //	GET  /api/v1/auth/oidc/{start,callback}
 //	POST /api/v1/auth/oidc/logout
 //	POST /api/v1/links/{open,pages,comments}
@@ -44,6 +45,7 @@ func anonymous(route string) bool {
 //	POST   /api/v1/users/{userId}/password-reset
 //	GET    /api/v1/invitations               POST /api/v1/invitations
 //	DELETE /api/v1/invitations/{invitationId}
+//	GET    /api/v1/notes/{id}/invitations    PUT | DELETE /api/v1/notes/{id}/invitations/{invitationId}
 //	GET    /api/v1/join-links                POST /api/v1/join-links
 //	DELETE /api/v1/join-links/{invitationId}
 //	GET    /api/v1/admission                 PUT

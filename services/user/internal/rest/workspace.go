@@ -2,11 +2,6 @@ package rest
 
 import (
 	"context"
-	"net/netip"
-	"net/url"
-	"strings"
-
-	"github.com/gin-gonic/gin"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/user/internal/admission"
@@ -17,7 +12,7 @@ import (
 
 // GetAdmission tells who can join.
 func (a *API) GetAdmission(ctx context.Context, _ userrest.GetAdmissionRequestObject) (userrest.GetAdmissionResponseObject, error) {
-	c, ctx := call.Incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	me := call.Actor(ctx)
 	if err := me.Require(person.ManageSettings); err != nil {
 		return nil, err
@@ -26,13 +21,19 @@ func (a *API) GetAdmission(ctx context.Context, _ userrest.GetAdmissionRequestOb
 	if err != nil {
 		return nil, err
 	}
-	return userrest.GetAdmission200JSONResponse(a.admissionOf(c, found)), nil
+	return userrest.GetAdmission200JSONResponse(a.admissionOf(found)), nil
 }
 
 // SetAdmission sets who can join.
 func (a *API) SetAdmission(ctx context.Context, request userrest.SetAdmissionRequestObject) (userrest.SetAdmissionResponseObject, error) {
-	c, ctx := call.Incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	rules := admission.Rules{SignUp: admission.SignUp(request.Body.SignUp)}
+	switch byProvider := request.Body.ProviderAdmits; {
+	case !request.Body.SignUp.Valid():
+		rules.SignUp = ""
+	case rules.SignUp == admission.Invited && byProvider != nil && *byProvider:
+		rules.SignUp = admission.Provider
+	}
 	if request.Body.EmailDomains != nil {
 		rules.EmailDomains = *request.Body.EmailDomains
 	}
@@ -40,31 +41,27 @@ func (a *API) SetAdmission(ctx context.Context, request userrest.SetAdmissionReq
 	if err != nil {
 		return nil, err
 	}
-	return userrest.SetAdmission200JSONResponse(a.admissionOf(c, changed)), nil
+	return userrest.SetAdmission200JSONResponse(a.admissionOf(changed)), nil
 }
 
-func (a *API) admissionOf(c *gin.Context, w workspace.Workspace) userrest.Admission {
-	rules := w.Policy.Admission
-	answer := userrest.Admission{
-		SignUp: userrest.SignUp(rules.SignUp), EmailDomains: append([]string{}, rules.EmailDomains...),
-		Fixed: w.AdmissionFixed || w.Policy.SignUpCeiling == admission.Closed,
+func (a *API) admissionOf(w workspace.Workspace) userrest.Admission {
+	rules := a.Workspaces.Admission(w)
+	hasProvider := a.Workspaces.Methods.With(w.SignIn).Provider != nil
+	return userrest.Admission{
+		SignUp: signUpOf(rules), EmailDomains: append([]string{}, rules.EmailDomains...),
+		ProviderAdmits:  new(rules.SignUp == admission.Provider && hasProvider),
+		Fixed:           w.AdmissionFixed || w.Policy.SignUpCeiling == admission.Closed,
+		OpenToStrangers: a.Workspaces.IsOpenToStrangers(w), WasOpen: new(a.Workspaces.WasClosed(w)),
+		PublicUrl: call.UnlessZero(a.PublicURL),
 	}
-	if a.PublicURL != "" {
-		answer.PublicUrl = &a.PublicURL
-	}
-	reachable := w.Host != "" || !local(a.PublicAddress(c)) || !local(a.Origin(c))
-	answer.OpenToStrangers = reachable && a.Workspaces.AdmitsAnybody(w)
-	return answer
 }
 
-// local reports whether an address leads only to the machine of the browser.
-func local(address string) bool {
-	u, err := url.Parse(address)
-	if err != nil {
-		return false
+// signUpOf takes resolved rules.
+func signUpOf(rules admission.Rules) userrest.SignUp {
+	if rules.SignUp == admission.Provider {
+		return userrest.SignUp(admission.Invited)
 	}
-	ip, _ := netip.ParseAddr(u.Hostname()) // a name is no loopback address
-	return ip.IsLoopback() || strings.HasSuffix("."+strings.ToLower(u.Hostname()), ".localhost")
+	return userrest.SignUp(rules.SignUp)
 }
 
 // GetWorkspace describes the workspace for the sign-in page.
@@ -83,6 +80,7 @@ func (a *API) GetWorkspace(ctx context.Context, _ userrest.GetWorkspaceRequestOb
 	if err != nil {
 		return nil, err
 	}
+	found.Policy.Admission = a.Workspaces.Admission(found)
 	answer := workspaceOf(found)
 	answer.SendsMail, answer.SendsPush = &a.SendsMail, new(a.Devices.Enabled())
 	answer.PasswordSignIn = &methods.Password
@@ -90,6 +88,7 @@ func (a *API) GetWorkspace(ctx context.Context, _ userrest.GetWorkspaceRequestOb
 	if methods.Provider != nil {
 		name := methods.Provider.DisplayName()
 		answer.IdentityProvider = &name
+		answer.ProviderAdmits = call.UnlessZero(found.Policy.Admission.SignUp == admission.Provider)
 	}
 	return userrest.GetWorkspace200JSONResponse(answer), nil
 }
@@ -99,7 +98,8 @@ func (a *API) GetWorkspace(ctx context.Context, _ userrest.GetWorkspaceRequestOb
 func workspaceOf(w workspace.Workspace) userrest.Workspace {
 	suspended := w.Suspended()
 	answer := userrest.Workspace{
-		Id: string(w.ID), Slug: string(w.Slug), Title: w.Title, SignUp: userrest.WorkspaceSignUp(w.Policy.Admission.SignUp), Suspended: &suspended,
+		Id: string(w.ID), Slug: string(w.Slug), Title: w.Title, Suspended: &suspended,
+		SignUp: userrest.WorkspaceSignUp(signUpOf(w.Policy.Admission)),
 	}
 	if domains := w.Policy.Admission.EmailDomains; len(domains) > 0 {
 		answer.EmailDomains = &domains

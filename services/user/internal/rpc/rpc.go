@@ -139,7 +139,10 @@ func (s *workspaceService) measured(ctx context.Context, w workspace.Workspace) 
 	if err != nil {
 		return nil, err
 	}
+	wasClosed := s.workspaces.WasClosed(w)
+	w.Policy.Admission = s.workspaces.Admission(w)
 	message := messageOf(w, used)
+	message.SignUpWasOpen = wasClosed
 	if message.OwnerRules, err = s.workspaces.OwnerRules(ctx, w); err != nil {
 		return nil, err
 	}

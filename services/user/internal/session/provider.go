@@ -86,6 +86,7 @@ func (s *Sessions) FinishAtProvider(
 		s.Log.WarnContext(ctx, "identity provider needs attention", slog.String("workspace_id", string(in)), slog.String("advice", warning))
 	}
 	request := admission.JoinRequest{Email: email, Code: invitation, Verified: true, At: s.DB.Now()}
+	request.Colleague = !account.Public || len(at.AllowedDomains) > 0
 	signed, err := s.enter(ctx, in, from, account, request, methods.Password)
 	if errors.Is(err, person.ErrEmailTaken) { // they joined at the same time
 		signed, err = s.enter(ctx, in, from, account, request, methods.Password)
@@ -107,7 +108,7 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 	})
 	switch {
 	case errors.Is(err, person.ErrNotFound):
-		return s.open(ctx, s.newID(), person.New(in, r.Email, by.PersonName(r.Email), r.At), from, &by, admit(r))
+		return s.open(ctx, s.newID(), person.New(in, r.Email, by.PersonName(r.Email), r.At), from, &by, s.admit(r))
 	case err != nil:
 		return SignedIn{}, err
 	case !p.Active:

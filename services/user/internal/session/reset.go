@@ -33,7 +33,7 @@ func (s *Sessions) AllowResetOf(ctx context.Context, in tenant.ID, address strin
 	if err != nil {
 		return person.Person{}, onetime.None, err
 	}
-	p, err := s.find(ctx, in, "email = ?", email)
+	p, err := s.find(ctx, in, "email in ?", email.Spellings())
 	switch {
 	case err != nil:
 		return p, onetime.None, err
@@ -65,7 +65,7 @@ func (s *Sessions) SendReset(ctx context.Context, in tenant.ID, email person.Ema
 	code := onetime.New()
 	return change.Do(ctx, s.DB, in, func(tx *gorm.DB) ([]change.Event, error) {
 		nobody := person.Person{ID: postgres.NewID[person.ID](), Active: true} // causes the same work, and a message without a recipient
-		was, err := postgres.Take[person.Person](postgres.ForUpdate(tx).Where("email = ? and active", email), nil)
+		was, err := postgres.Take[person.Person](postgres.ForUpdate(tx).Where("email in ? and active", email.Spellings()), nil)
 		if err != nil {
 			return nil, err
 		}

@@ -22,7 +22,6 @@ import (
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/tenant"
-	"noteworks.dev/services/user/internal/workspace"
 )
 
 // Access is a signed access token.
@@ -47,9 +46,10 @@ type Sessions struct {
 	Signer    Signer
 	Lifetimes Lifetimes
 	// Defaults are the ways to sign in to workspaces without settings of their own.
-	Defaults  identity.Methods
-	Providers identity.Client
-	Factors   factor.Factors
+	Defaults    identity.Methods
+	Providers   identity.Client
+	Factors     factor.Factors
+	Invitations invitation.Invitations
 	// Refusals limits the entries about failed sign-ins in a workspace's audit log, so that
 	// unauthenticated users cannot fill the disk.
 	Refusals *ratelimit.Shared
@@ -102,23 +102,20 @@ func (s *Sessions) SignUp(ctx context.Context, in tenant.ID, from Client, r pers
 		return SignedIn{}, err
 	}
 	if !needed {
-		return s.open(ctx, s.newID(), p, from, nil, admit(request))
+		return s.open(ctx, s.newID(), p, from, nil, s.admit(request))
 	}
-	if err := change.Do(ctx, s.DB, in, func(tx *gorm.DB) ([]change.Event, error) { return invitation.Admit(tx, &p, request) }); err != nil {
+	admit := func(tx *gorm.DB) ([]change.Event, error) { return s.Invitations.Admit(tx, &p, request) }
+	if err := change.Do(ctx, s.DB, in, admit); err != nil {
 		return SignedIn{}, err
 	}
 	return s.afterPassword(ctx, p, from, factor.Proof{}, p.Password)
 }
 
-// precheck avoids hashing a password for a request that invitation.Admit would refuse. The address is
+// precheck avoids hashing a password for a request that Invitations.Admit would refuse. The address is
 // checked last, so that people who cannot join do not learn who has an account.
 func (s *Sessions) precheck(ctx context.Context, in tenant.ID, r admission.JoinRequest) error {
 	return s.DB.In(ctx, in, func(tx *gorm.DB) error {
-		policy, err := workspace.ReadPolicy(tx)
-		if err != nil {
-			return err
-		}
-		if _, err := invitation.Check(tx, policy, r); err != nil {
+		if _, err := s.Invitations.Check(tx, r); err != nil {
 			return err
 		}
 		if _, err := person.ByEmail(tx, r.Email); !errors.Is(err, person.ErrNotFound) {
@@ -138,7 +135,7 @@ func (s *Sessions) SignIn(ctx context.Context, in tenant.ID, from Client, addres
 		return SignedIn{}, err
 	}
 	email, _ := person.ParseEmail(address) // what is no address is nobody's
-	p, err := s.find(ctx, in, "email = ?", email)
+	p, err := s.find(ctx, in, "email in ?", email.Spellings())
 	if err != nil {
 		return SignedIn{}, err
 	}
@@ -193,8 +190,8 @@ func (s *Sessions) refuse(ctx context.Context, in tenant.ID, who person.ID, why 
 type precondition func(tx *gorm.DB, p *person.Person) ([]change.Event, error)
 
 // admit is the precondition for a new person, who joins by this request.
-func admit(r admission.JoinRequest) precondition {
-	return func(tx *gorm.DB, p *person.Person) ([]change.Event, error) { return invitation.Admit(tx, p, r) }
+func (s *Sessions) admit(r admission.JoinRequest) precondition {
+	return func(tx *gorm.DB, p *person.Person) ([]change.Event, error) { return s.Invitations.Admit(tx, p, r) }
 }
 
 // unchanged is the precondition that the person was not deactivated, and has no other password, since

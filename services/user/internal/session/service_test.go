@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/identity"
+	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
@@ -73,11 +74,13 @@ func startWorld(t *testing.T) *world {
 		World: pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations()), t: t, in: postgres.NewID[tenant.ID](), work: &work{}, clock: servicetest.NewClock(),
 	}
 	w.Exec(t, "insert into workspaces (id, title, version, created_at) values ($1, '', 1, now())", w.in)
+	w.Exec(t, "insert into slugs (slug, workspace_id) values ('team', $1)", w.in)
 	w.Exec(t, `insert into people (workspace_id, id, email, name, sort_name, role, active, password_hash, version, created_at)
 		select $1, gen_random_uuid(), n || '@example.org', n, n, 'member', n = 'ann', 'right', 1, now() from unnest(array['ann', 'gus']) n`, w.in)
 	db := &postgres.DB{DB: w.DB, Outbox: outbox.New(w.DB, nil, outbox.Config{Stream: event.StreamUser, Source: "user"}, telemetry.Discard()), Now: w.clock.Now}
 	w.sessions = &session.Sessions{
-		DB: db, Hasher: w.work, Signer: signer{}, Lifetimes: lifetimes(), Defaults: identity.Methods{Password: true}, Factors: factor.Factors{DB: db},
+		Invitations: invitation.Invitations{Local: true},
+		DB:          db, Hasher: w.work, Signer: signer{}, Lifetimes: lifetimes(), Defaults: identity.Methods{Password: true}, Factors: factor.Factors{DB: db},
 		Refusals: ratelimit.NewShared("refusal", 1, 10, w.DB, time.Now),
 	}
 	return w

@@ -62,6 +62,10 @@ func (s *Sender) Send(ctx context.Context, in tenant.ID, j mail.Send) error {
 	case !silent && err == nil && m.To != "":
 		err = s.deliver(ctx, in, m)
 	}
+	outcome := mail.Sent
+	if silent || err != nil {
+		outcome = mail.Failed
+	}
 	if err != nil {
 		if s.db.Now().Sub(m.CreatedAt) < keepFor && !rejected(err) {
 			return fmt.Errorf("e-mail not sent yet: %w", plain(err))
@@ -69,14 +73,18 @@ func (s *Sender) Send(ctx context.Context, in tenant.ID, j mail.Send) error {
 		s.dropped.Add(ctx, 1)
 		s.log.WarnContext(ctx, "e-mail dropped", slog.String("mail_id", m.ID), telemetry.WorkspaceID(in), telemetry.Err(plain(err)))
 	}
-	if err := mail.Delete(context.WithoutCancel(ctx), s.db, in, m.ID); err != nil { // otherwise it would be sent twice
+	ctx = context.WithoutCancel(ctx) // otherwise it would be sent twice
+	if err := mail.Finish(ctx, s.db, in, m, outcome); err != nil {
 		return fmt.Errorf("forget sent e-mail: %w", err)
 	}
 	return nil
 }
 
-// deliver sends m, unless it reminds of notifications that have been read meanwhile.
+// deliver sends m, unless its invitation has ended or its notifications have been read meanwhile.
 func (s *Sender) deliver(ctx context.Context, in tenant.ID, m mail.Message) error {
+	if obsolete, err := mail.IsObsolete(ctx, s.db, in, m); err != nil || obsolete {
+		return err
+	}
 	if m.Reminds != "" && s.unread != nil {
 		left, quotes, err := s.unread(ctx, in, m.Reminds)
 		if err != nil {

@@ -69,7 +69,7 @@ func (c *Config) send(ctx context.Context, m mail.Message, more ...gomail.Option
 	if err := msg.From(c.From); err != nil {
 		return fmt.Errorf("sender: %w", err)
 	}
-	if err := msg.To(string(m.To)); err != nil {
+	if err := msg.To(string(m.To.ASCII())); err != nil {
 		return fmt.Errorf("recipient: %w", err)
 	}
 	msg.Subject(m.Subject)

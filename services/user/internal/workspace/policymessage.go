@@ -15,6 +15,7 @@ func PolicyMessage(p Policy) *workspacev1.Policy {
 		Retention:          &workspacev1.Retention{TrashDays: p.Retention.TrashDays, RevisionDays: p.Retention.RevisionDays},
 		ApiTokensForbidden: p.APITokensForbidden, PublicLinksForbidden: p.PublicLinksForbidden, NotificationText: p.NotificationText,
 		SearchLanguages: p.SearchLanguages, Moving: p.Moving, Unavailable: p.Unavailable,
+		OpenChosen: p.Admission.AdmitsAnybody(), ProviderAdmits: p.Admission.SignUp == admission.Provider,
 	}
 	if p.SignUpCeiling != "" {
 		m.SignUpCeiling = signUp(p.SignUpCeiling)
@@ -22,8 +23,8 @@ func PolicyMessage(p Policy) *workspacev1.Policy {
 	return m
 }
 
-// ParsePolicy converts m without checking it. A nil message is an open workspace without limits. An
-// unknown value of sign_up, from a newer version, allows nobody to join.
+// ParsePolicy converts m without checking it. A nil message has no limits, and no choice of
+// who can join. An unknown value of sign_up, from a newer version, allows nobody to join.
 func ParsePolicy(m *workspacev1.Policy) Policy {
 	limits, kept := m.GetLimits(), m.GetRetention()
 	p := Policy{
@@ -39,13 +40,20 @@ func ParsePolicy(m *workspacev1.Policy) Policy {
 	if m.GetSignUpCeiling() != workspacev1.SignUp_SIGN_UP_UNSPECIFIED {
 		p.SignUpCeiling = parseSignUp(m.GetSignUpCeiling())
 	}
+	switch {
+	case p.Admission.AdmitsAnybody() && !m.GetOpenChosen():
+		p.Admission.SignUp = admission.Unchosen
+	case p.Admission.SignUp == admission.Invited && m.GetProviderAdmits():
+		p.Admission.SignUp = admission.Provider
+	}
 	return p
 }
 
-// ParseDesiredPolicy is ParsePolicy for what an administrator applies: there, no sign_up is not open,
-// but leaves the choice to the owner.
+// ParseDesiredPolicy is ParsePolicy for what an administrator applies: there, each sign_up is a choice,
+// and none leaves it to the owner.
 func ParseDesiredPolicy(m *workspacev1.Policy) Policy {
 	p := ParsePolicy(m)
+	p.Admission.SignUp = parseSignUp(m.GetSignUp())
 	if m.GetSignUp() == workspacev1.SignUp_SIGN_UP_UNSPECIFIED {
 		p.Admission.SignUp = ""
 	}
@@ -54,7 +62,7 @@ func ParseDesiredPolicy(m *workspacev1.Policy) Policy {
 
 func signUp(s admission.SignUp) workspacev1.SignUp {
 	switch s {
-	case admission.Invited:
+	case admission.Invited, admission.Provider:
 		return workspacev1.SignUp_SIGN_UP_INVITATION
 	case admission.Closed:
 		return workspacev1.SignUp_SIGN_UP_CLOSED

@@ -78,3 +78,11 @@ func IsSilent(ctx context.Context, db *postgres.DB, in tenant.ID) (bool, error) 
 	}
 	return found[0].Released || found[0].Policy.Suspended && !found[0].Policy.Moving, nil
 }
+
+// Title returns the name of a workspace.
+func (w *Workspaces) Title(ctx context.Context, in tenant.ID) (string, error) {
+	row, err := postgres.Get(ctx, w.DB, in, func(tx *gorm.DB) (struct{ Title string }, error) {
+		return postgres.Take[struct{ Title string }](postgres.ThisWorkspace(tx).Select("title"), ErrNotFound)
+	})
+	return row.Title, err
+}

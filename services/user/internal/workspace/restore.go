@@ -45,7 +45,7 @@ func (w *Workspaces) OwnerRules(ctx context.Context, of Workspace) (*workspacev1
 	}
 	r, err := postgres.Get(ctx, w.DB, of.ID, ReadRestrictions)
 	return &workspacev1.OwnerRules{
-		SignUp: string(of.OwnAdmission.SignUp), EmailDomains: of.OwnAdmission.EmailDomains,
+		SignUp: of.OwnAdmission.StoredName(), EmailDomains: of.OwnAdmission.EmailDomains,
 		SecondFactor: r.SecondFactor, AppsForbidden: r.AppsForbidden,
 	}, err
 }
@@ -57,14 +57,12 @@ func (spec Spec) firstAdmission() (admission.Rules, error) {
 		const detail = "Only the target of a recovery takes the owner's rules."
 		return admission.Rules{}, errs.Invalid("invalid-policy", detail).WithField("owner_rules")
 	case spec.OwnerRules != nil:
-		rules := admission.Rules{
-			SignUp: admission.SignUp(spec.OwnerRules.GetSignUp()), EmailDomains: spec.OwnerRules.GetEmailDomains(),
-		}
+		rules := admission.FromStored(spec.OwnerRules.GetSignUp(), spec.OwnerRules.GetEmailDomains())
 		return checkedRules(rules, "owner_rules.sign_up", "owner_rules.email_domains")
 	case spec.BeginsByInvitation:
 		return admission.Rules{SignUp: admission.Invited}, nil
 	}
-	return admission.Rules{SignUp: admission.Open}, nil
+	return admission.Rules{SignUp: admission.Unchosen}, nil
 }
 
 // inheritRestrictions gives the target of a recovery those of the workspace that it replaces.
@@ -88,13 +86,15 @@ func (w *Workspaces) Lock(tx *gorm.DB, id tenant.ID) (Workspace, error) {
 }
 
 // RestoreAdmission sets the owner's rules for joining to the stricter of an archive's and those of was,
-// which Lock has returned. The administrator's rules still win.
+// which Lock has returned, or to the archive's if nobody has chosen. The administrator's rules still win.
 func (w *Workspaces) RestoreAdmission(tx *gorm.DB, was Workspace, archived admission.Rules) error {
 	rules, err := checkedRules(archived, "sign_up", "email_domains")
 	if err != nil {
 		return errs.Invalid("invalid-archive", "The archive's rule for joining is not valid.").WithCause(err)
 	}
-	rules = rules.Stricter(was.OwnAdmission)
+	if was.OwnAdmission.SignUp != admission.Unchosen {
+		rules = rules.Stricter(was.OwnAdmission)
+	}
 	if rules.Same(was.OwnAdmission) {
 		return nil
 	}

@@ -28,6 +28,7 @@ type row struct {
 	Policy         policyColumn `gorm:"type:jsonb"`
 	OwnAdmission   policyColumn `gorm:"type:jsonb"`
 	AdmissionFixed bool
+	WasOpen        bool
 	CreatedAt      time.Time
 	ReleasedAt     sql.NullTime
 }
@@ -159,8 +160,9 @@ func (w *Workspaces) read(tx *gorm.DB, id tenant.ID) (Workspace, error) {
 		ID: id, Claim: cmp.Or(tenant.ID(r.Address.Claim.String), id), Slug: r.Address.Slug, Host: r.Address.Host.String, Title: r.Row.Title, Version: r.Row.Version,
 		Administrator: r.Row.Administrator, Policy: Policy(r.Row.Policy), OwnAdmission: r.Row.OwnAdmission.Admission,
 		CreatedAt: r.Row.CreatedAt, ReleasedAt: r.Row.ReleasedAt.Time, OwnerID: r.OwnerID, Members: r.Members,
-		OwnerEmail: r.OwnerEmail, OwnerName: r.OwnerName,
+		OwnerEmail: r.OwnerEmail, OwnerName: r.OwnerName, WasOpen: r.Row.WasOpen,
 	}
+	found.Policy.Admission = r.Row.Policy.admission(r.Row.AdmissionFixed)
 	chosen := found.OwnAdmission.AtMost(found.Policy.SignUpCeiling)
 	// An earlier release writes only the policy, and only for the administrator.
 	found.AdmissionFixed = r.Row.AdmissionFixed || !chosen.Same(found.Policy.Admission)
@@ -176,6 +178,7 @@ func (w *Workspaces) save(tx *gorm.DB, is Workspace) error {
 	err := tx.Clauses(upsert).Create(&row{
 		ID: is.ID, Title: is.Title, Version: is.Version, Administrator: is.Administrator, CreatedAt: is.CreatedAt, ReleasedAt: postgres.NullTime(is.ReleasedAt),
 		Policy: policyColumn(is.Policy), OwnAdmission: policyColumn{Admission: is.OwnAdmission}, AdmissionFixed: is.AdmissionFixed,
+		WasOpen: is.WasOpen,
 	}).Error
 	if err != nil {
 		return err

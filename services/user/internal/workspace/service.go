@@ -49,7 +49,7 @@ type Spec struct {
 	TakeOver bool
 	// Policy: the zero value has no limits. With zero rules for joining, the owner chooses them.
 	Policy Policy
-	// BeginsByInvitation is for a new workspace: its owner's rules are admission.Invited, not Open.
+	// BeginsByInvitation is for a new workspace: its owner's rules are admission.Invited, not Unchosen.
 	BeginsByInvitation bool
 	// SignIn is zero for the ways of all workspaces.
 	SignIn identity.Settings
@@ -73,6 +73,8 @@ type Workspaces struct {
 	Base string
 	// AnyHost means that the default workspace answers at every host that no other workspace has.
 	AnyHost bool
+	// Local means that only this machine reaches the workspaces that have no host of their own.
+	Local bool
 	// Methods are the ways to sign in to workspaces without settings of their own.
 	Methods identity.Methods
 }
@@ -164,7 +166,7 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 			return nil, errExists
 		}
 		if have.Version == 0 {
-			have.CreatedAt, have.OwnAdmission = w.DB.Now(), first
+			have.CreatedAt, have.OwnAdmission, have.WasOpen = w.DB.Now(), first, w.Local && d.host == ""
 		}
 		if err := have.accepts(d); err != nil {
 			return nil, err

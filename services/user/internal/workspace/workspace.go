@@ -46,11 +46,13 @@ type Workspace struct {
 	Administrator string
 	Policy        Policy
 	// OwnAdmission are the owner's rules for joining. Policy has the same ones, up to its ceiling,
-	// unless the administrator has set others: then AdmissionFixed is true.
+	// unless the administrator has set others: then AdmissionFixed is true. Neither is resolved.
 	OwnAdmission   admission.Rules
 	AdmissionFixed bool
-	SignIn         identity.Settings
-	CreatedAt      time.Time
+	// WasOpen means that admission.Unchosen has once meant open.
+	WasOpen   bool
+	SignIn    identity.Settings
+	CreatedAt time.Time
 	// ReleasedAt is when the administrator released the workspace; zero if it is in use.
 	ReleasedAt time.Time
 	// OwnerID is empty while there is no owner. Members is the number of active people.

@@ -336,7 +336,7 @@ type Access struct {
 	UnusableAuthenticators int32 `protobuf:"varint,7,opt,name=unusable_authenticators,json=unusableAuthenticators,proto3" json:"unusable_authenticators,omitempty"`
 	// Passkeys of other host names.
 	UnusablePasskeys int32 `protobuf:"varint,8,opt,name=unusable_passkeys,json=unusablePasskeys,proto3" json:"unusable_passkeys,omitempty"`
-	// The others are the rules that hold, whoever has set them. This one is open, invitation or closed.
+	// The others are the rules that hold, whoever has set them. This one is open, provider, invitation or closed.
 	SignUp               string `protobuf:"bytes,9,opt,name=sign_up,json=signUp,proto3" json:"sign_up,omitempty"`
 	HasEmailDomains      bool   `protobuf:"varint,10,opt,name=has_email_domains,json=hasEmailDomains,proto3" json:"has_email_domains,omitempty"`
 	SecondFactorRequired bool   `protobuf:"varint,11,opt,name=second_factor_required,json=secondFactorRequired,proto3" json:"second_factor_required,omitempty"`

@@ -258,20 +258,27 @@ type Admission struct {
 	// Fixed A flag, a chart value or the NoteWorkspace sets these rules. The owner cannot change them.
 	Fixed bool `json:"fixed"`
 
-	// OpenToStrangers Anybody can sign up with a password, at another address than localhost.
-	OpenToStrangers bool `json:"openToStrangers"`
+	// OpenToStrangers Anybody can sign up with a password, and the workspace is not local.
+	OpenToStrangers bool  `json:"openToStrangers"`
+	ProviderAdmits  *bool `json:"providerAdmits,omitempty"`
 
 	// PublicUrl The address for links that are passed on, if the installation has one.
 	PublicUrl *string `json:"publicUrl,omitempty"`
 
 	// SignUp The rule for signing up: everybody, invited people, or nobody.
 	SignUp SignUp `json:"signUp"`
+
+	// WasOpen Sign-up was open by default, and has closed because the workspace is not local. Any choice ends this.
+	WasOpen *bool `json:"wasOpen,omitempty"`
 }
 
 // AdmissionChoice defines model for AdmissionChoice.
 type AdmissionChoice struct {
-	// EmailDomains If not empty, addresses of these domains only, unless invited. In lower case.
+	// EmailDomains If not empty, verified addresses of these domains only, unless invited. In lower case.
 	EmailDomains *[]string `json:"emailDomains,omitempty"`
+
+	// ProviderAdmits With `invitation`: the people of the identity provider need none. At Google, only those of `allowedDomains`.
+	ProviderAdmits *bool `json:"providerAdmits,omitempty"`
 
 	// SignUp The rule for signing up: everybody, invited people, or nobody.
 	SignUp SignUp `json:"signUp"`
@@ -658,6 +665,14 @@ type Invitation struct {
 	ExpiresAt time.Time `json:"expiresAt"`
 	Guest     *bool     `json:"guest,omitempty"`
 	Id        string    `json:"id"`
+
+	// Mail What became of its e-mail, if it has one: `waiting`, `sent` to the mail server, or `failed`.
+	Mail *string `json:"mail,omitempty"`
+}
+
+// InvitationCode defines model for InvitationCode.
+type InvitationCode struct {
+	Code string `json:"code"`
 }
 
 // InvitationDraft defines model for InvitationDraft.
@@ -669,6 +684,9 @@ type InvitationDraft struct {
 
 	// GuestDays After so many days from now, a guest's access ends; 0: never.
 	GuestDays *GuestDays `json:"guestDays,omitempty"`
+
+	// Replace Unless it is false, the invitation replaces an open one of the same address. Otherwise that is 409 `already-invited`.
+	Replace *bool `json:"replace,omitempty"`
 
 	// Share A note that the guest gets when they join, if the caller may still share it then. Those of the caller's earlier invitation of the address stay.
 	Share *struct {
@@ -685,6 +703,11 @@ type InvitationList struct {
 	NextCursor *string      `json:"nextCursor"`
 }
 
+// InvitationRequest defines model for InvitationRequest.
+type InvitationRequest struct {
+	Email string `json:"email"`
+}
+
 // InvitationWithCode defines model for InvitationWithCode.
 type InvitationWithCode struct {
 	// Code For the field invitation of a registration. The app's link is /sign-up#invitation=CODE.
@@ -694,6 +717,12 @@ type InvitationWithCode struct {
 	ExpiresAt time.Time `json:"expiresAt"`
 	Guest     *bool     `json:"guest,omitempty"`
 	Id        string    `json:"id"`
+
+	// Mail What became of its e-mail, if it has one: `waiting`, `sent` to the mail server, or `failed`.
+	Mail *string `json:"mail,omitempty"`
+
+	// Replaced The link of an earlier invitation has stopped working.
+	Replaced *bool `json:"replaced,omitempty"`
 
 	// Sent The invitation also goes out by e-mail.
 	Sent *bool `json:"sent,omitempty"`
@@ -1014,6 +1043,13 @@ type OpenSessionList struct {
 	Items []OpenSession `json:"items"`
 }
 
+// OpenedInvitation defines model for OpenedInvitation.
+type OpenedInvitation struct {
+	// Email Missing for the join link.
+	Email *string `json:"email,omitempty"`
+	Guest bool    `json:"guest"`
+}
+
 // PasswordReset defines model for PasswordReset.
 type PasswordReset struct {
 	Code string `json:"code"`
@@ -1039,6 +1075,27 @@ type PasswordResetCode struct {
 // PasswordResetRequest defines model for PasswordResetRequest.
 type PasswordResetRequest struct {
 	Email string `json:"email"`
+}
+
+// PendingRole defines model for PendingRole.
+type PendingRole struct {
+	// Role `viewer`, `commenter` or `editor`.
+	Role string `json:"role"`
+}
+
+// PendingShare defines model for PendingShare.
+type PendingShare struct {
+	// Above The invitation is to a note above.
+	Above      bool       `json:"above"`
+	Invitation Invitation `json:"invitation"`
+
+	// Role `viewer`, `commenter` or `editor`.
+	Role string `json:"role"`
+}
+
+// PendingShareList defines model for PendingShareList.
+type PendingShareList struct {
+	Items []PendingShare `json:"items"`
 }
 
 // ProfileChange defines model for ProfileChange.
@@ -1239,6 +1296,9 @@ type Workspace struct {
 	// PasswordSignIn False: people sign in with the identity provider only.
 	PasswordSignIn *bool `json:"passwordSignIn,omitempty"`
 
+	// ProviderAdmits With `invitation`: the people of the identity provider need none.
+	ProviderAdmits *bool `json:"providerAdmits,omitempty"`
+
 	// PublicLinksForbidden Public links show nothing, and nobody can create one.
 	PublicLinksForbidden *bool `json:"publicLinksForbidden,omitempty"`
 
@@ -1394,6 +1454,9 @@ type DeleteUserParams struct {
 // SetAdmissionJSONRequestBody defines body for SetAdmission for application/json ContentType.
 type SetAdmissionJSONRequestBody = AdmissionChoice
 
+// OpenInvitationJSONRequestBody defines body for OpenInvitation for application/json ContentType.
+type OpenInvitationJSONRequestBody = InvitationCode
+
 // LoginJSONRequestBody defines body for Login for application/json ContentType.
 type LoginJSONRequestBody = Credentials
 
@@ -1405,6 +1468,9 @@ type RegisterJSONRequestBody = Registration
 
 // ResetPasswordJSONRequestBody defines body for ResetPassword for application/json ContentType.
 type ResetPasswordJSONRequestBody = PasswordReset
+
+// SendInvitationJSONRequestBody defines body for SendInvitation for application/json ContentType.
+type SendInvitationJSONRequestBody = InvitationRequest
 
 // SendPasswordResetJSONRequestBody defines body for SendPasswordReset for application/json ContentType.
 type SendPasswordResetJSONRequestBody = PasswordResetRequest
@@ -1472,6 +1538,9 @@ type RenewRecoveryCodesJSONRequestBody = Confirmation
 // CreateTokenJSONRequestBody defines body for CreateToken for application/json ContentType.
 type CreateTokenJSONRequestBody = ApiTokenDraft
 
+// SetPendingShareJSONRequestBody defines body for SetPendingShare for application/json ContentType.
+type SetPendingShareJSONRequestBody = PendingRole
+
 // CreateLinkJSONRequestBody defines body for CreateLink for application/json ContentType.
 type CreateLinkJSONRequestBody = LinkDraft
 
@@ -1504,6 +1573,9 @@ type ServerInterface interface {
 	// DownloadAudit All entries that match (owner, administrator), newest first, as a file
 	// (GET /api/v1/audit/download)
 	DownloadAudit(c *gin.Context, params DownloadAuditParams)
+	// OpenInvitation Check the code of an invitation or the join link
+	// (POST /api/v1/auth/invitation)
+	OpenInvitation(c *gin.Context)
 	// Login Sign in
 	// (POST /api/v1/auth/login)
 	Login(c *gin.Context)
@@ -1528,6 +1600,9 @@ type ServerInterface interface {
 	// ResetPassword Replace a forgotten password, and sign in
 	// (POST /api/v1/auth/reset-password)
 	ResetPassword(c *gin.Context)
+	// SendInvitation Ask for an invitation by e-mail, for an address at one of the workspace's domains
+	// (POST /api/v1/auth/send-invitation)
+	SendInvitation(c *gin.Context)
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(c *gin.Context)
@@ -1561,7 +1636,7 @@ type ServerInterface interface {
 	// ListInvitations Invitations that are open (owner, administrator), newest first
 	// (GET /api/v1/invitations)
 	ListInvitations(c *gin.Context, params ListInvitationsParams)
-	// CreateInvitation Invite somebody by e-mail address (owner, administrator); replaces an open invitation of the same address
+	// CreateInvitation Invite somebody by e-mail address (owner, administrator)
 	// (POST /api/v1/invitations)
 	CreateInvitation(c *gin.Context)
 	// DeleteInvitation Take an invitation back (owner, administrator)
@@ -1657,6 +1732,15 @@ type ServerInterface interface {
 	// EndToken End an API token
 	// (DELETE /api/v1/me/tokens/{tokenId})
 	EndToken(c *gin.Context, tokenId string)
+	// ListPendingShares The invited people who get a note when they join
+	// (GET /api/v1/notes/{id}/invitations)
+	ListPendingShares(c *gin.Context, id NoteId)
+	// DeletePendingShare Take a note out of an open invitation (editors)
+	// (DELETE /api/v1/notes/{id}/invitations/{invitationId})
+	DeletePendingShare(c *gin.Context, id NoteId, invitationId string)
+	// SetPendingShare Add a note to an open invitation (owner, administrator), or change its role (editors)
+	// (PUT /api/v1/notes/{id}/invitations/{invitationId})
+	SetPendingShare(c *gin.Context, id NoteId, invitationId string)
 	// ListLinks The public links of a note, newest first
 	// (GET /api/v1/notes/{id}/links)
 	ListLinks(c *gin.Context, id NoteId)
@@ -1893,6 +1977,19 @@ func (siw *ServerInterfaceWrapper) DownloadAudit(c *gin.Context) {
 	siw.Handler.DownloadAudit(c, params)
 }
 
+// OpenInvitation operation middleware
+func (siw *ServerInterfaceWrapper) OpenInvitation(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.OpenInvitation(c)
+}
+
 // Login operation middleware
 func (siw *ServerInterfaceWrapper) Login(c *gin.Context) {
 
@@ -2055,6 +2152,19 @@ func (siw *ServerInterfaceWrapper) ResetPassword(c *gin.Context) {
 	}
 
 	siw.Handler.ResetPassword(c)
+}
+
+// SendInvitation operation middleware
+func (siw *ServerInterfaceWrapper) SendInvitation(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SendInvitation(c)
 }
 
 // SendPasswordReset operation middleware
@@ -2773,6 +2883,99 @@ func (siw *ServerInterfaceWrapper) EndToken(c *gin.Context) {
 	siw.Handler.EndToken(c, tokenId)
 }
 
+// ListPendingShares operation middleware
+func (siw *ServerInterfaceWrapper) ListPendingShares(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListPendingShares(c, id)
+}
+
+// DeletePendingShare operation middleware
+func (siw *ServerInterfaceWrapper) DeletePendingShare(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Path parameter "invitationId" -------------
+	var invitationId string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "invitationId", c.Param("invitationId"), &invitationId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter invitationId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.DeletePendingShare(c, id, invitationId)
+}
+
+// SetPendingShare operation middleware
+func (siw *ServerInterfaceWrapper) SetPendingShare(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Path parameter "invitationId" -------------
+	var invitationId string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "invitationId", c.Param("invitationId"), &invitationId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter invitationId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SetPendingShare(c, id, invitationId)
+}
+
 // ListLinks operation middleware
 func (siw *ServerInterfaceWrapper) ListLinks(c *gin.Context) {
 
@@ -3281,6 +3484,8 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/workspace", wrapper.GetWorkspace)
 	router.PUT(options.BaseURL+"/api/v1/workspace/owner", wrapper.HandOverWorkspace)
 	router.POST(options.BaseURL+"/api/v1/auth/register", wrapper.Register)
+	router.POST(options.BaseURL+"/api/v1/auth/invitation", wrapper.OpenInvitation)
+	router.POST(options.BaseURL+"/api/v1/auth/send-invitation", wrapper.SendInvitation)
 	router.POST(options.BaseURL+"/api/v1/auth/login", wrapper.Login)
 	router.POST(options.BaseURL+"/api/v1/auth/reset-password", wrapper.ResetPassword)
 	router.POST(options.BaseURL+"/api/v1/auth/send-password-reset", wrapper.SendPasswordReset)
@@ -3339,6 +3544,9 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/notes/:id/links", wrapper.ListLinks)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/links", wrapper.CreateLink)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/links/:linkId", wrapper.EndLink)
+	router.GET(options.BaseURL+"/api/v1/notes/:id/invitations", wrapper.ListPendingShares)
+	router.DELETE(options.BaseURL+"/api/v1/notes/:id/invitations/:invitationId", wrapper.DeletePendingShare)
+	router.PUT(options.BaseURL+"/api/v1/notes/:id/invitations/:invitationId", wrapper.SetPendingShare)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/sites", wrapper.ListSitePages)
 	router.GET(options.BaseURL+"/api/v1/sites", wrapper.ListAllSites)
 	router.DELETE(options.BaseURL+"/api/v1/sites/:name", wrapper.EndSite)
@@ -3593,6 +3801,45 @@ type DownloadAuditdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response DownloadAuditdefaultApplicationProblemPlusJSONResponse) VisitDownloadAuditResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type OpenInvitationRequestObject struct {
+	Body *OpenInvitationJSONRequestBody
+}
+
+type OpenInvitationResponseObject interface {
+	VisitOpenInvitationResponse(w http.ResponseWriter) error
+}
+
+type OpenInvitation200JSONResponse OpenedInvitation
+
+func (response OpenInvitation200JSONResponse) VisitOpenInvitationResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type OpenInvitationdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response OpenInvitationdefaultApplicationProblemPlusJSONResponse) VisitOpenInvitationResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
@@ -3985,6 +4232,39 @@ type ResetPassworddefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response ResetPassworddefaultApplicationProblemPlusJSONResponse) VisitResetPasswordResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SendInvitationRequestObject struct {
+	Body *SendInvitationJSONRequestBody
+}
+
+type SendInvitationResponseObject interface {
+	VisitSendInvitationResponse(w http.ResponseWriter) error
+}
+
+type SendInvitation202Response struct {
+}
+
+func (response SendInvitation202Response) VisitSendInvitationResponse(w http.ResponseWriter) error {
+	w.WriteHeader(202)
+	return nil
+}
+
+type SendInvitationdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SendInvitationdefaultApplicationProblemPlusJSONResponse) VisitSendInvitationResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
@@ -5603,6 +5883,114 @@ func (response EndTokendefaultApplicationProblemPlusJSONResponse) VisitEndTokenR
 	return err
 }
 
+type ListPendingSharesRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type ListPendingSharesResponseObject interface {
+	VisitListPendingSharesResponse(w http.ResponseWriter) error
+}
+
+type ListPendingShares200JSONResponse PendingShareList
+
+func (response ListPendingShares200JSONResponse) VisitListPendingSharesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListPendingSharesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListPendingSharesdefaultApplicationProblemPlusJSONResponse) VisitListPendingSharesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type DeletePendingShareRequestObject struct {
+	Id           NoteId `json:"id"`
+	InvitationId string `json:"invitationId"`
+}
+
+type DeletePendingShareResponseObject interface {
+	VisitDeletePendingShareResponse(w http.ResponseWriter) error
+}
+
+type DeletePendingShare204Response struct {
+}
+
+func (response DeletePendingShare204Response) VisitDeletePendingShareResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type DeletePendingSharedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response DeletePendingSharedefaultApplicationProblemPlusJSONResponse) VisitDeletePendingShareResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SetPendingShareRequestObject struct {
+	Id           NoteId `json:"id"`
+	InvitationId string `json:"invitationId"`
+	Body         *SetPendingShareJSONRequestBody
+}
+
+type SetPendingShareResponseObject interface {
+	VisitSetPendingShareResponse(w http.ResponseWriter) error
+}
+
+type SetPendingShare204Response struct {
+}
+
+func (response SetPendingShare204Response) VisitSetPendingShareResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type SetPendingSharedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SetPendingSharedefaultApplicationProblemPlusJSONResponse) VisitSetPendingShareResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListLinksRequestObject struct {
 	Id NoteId `json:"id"`
 }
@@ -6346,6 +6734,9 @@ type StrictServerInterface interface {
 	// DownloadAudit All entries that match (owner, administrator), newest first, as a file
 	// (GET /api/v1/audit/download)
 	DownloadAudit(ctx context.Context, request DownloadAuditRequestObject) (DownloadAuditResponseObject, error)
+	// OpenInvitation Check the code of an invitation or the join link
+	// (POST /api/v1/auth/invitation)
+	OpenInvitation(ctx context.Context, request OpenInvitationRequestObject) (OpenInvitationResponseObject, error)
 	// Login Sign in
 	// (POST /api/v1/auth/login)
 	Login(ctx context.Context, request LoginRequestObject) (LoginResponseObject, error)
@@ -6370,6 +6761,9 @@ type StrictServerInterface interface {
 	// ResetPassword Replace a forgotten password, and sign in
 	// (POST /api/v1/auth/reset-password)
 	ResetPassword(ctx context.Context, request ResetPasswordRequestObject) (ResetPasswordResponseObject, error)
+	// SendInvitation Ask for an invitation by e-mail, for an address at one of the workspace's domains
+	// (POST /api/v1/auth/send-invitation)
+	SendInvitation(ctx context.Context, request SendInvitationRequestObject) (SendInvitationResponseObject, error)
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(ctx context.Context, request SendPasswordResetRequestObject) (SendPasswordResetResponseObject, error)
@@ -6403,7 +6797,7 @@ type StrictServerInterface interface {
 	// ListInvitations Invitations that are open (owner, administrator), newest first
 	// (GET /api/v1/invitations)
 	ListInvitations(ctx context.Context, request ListInvitationsRequestObject) (ListInvitationsResponseObject, error)
-	// CreateInvitation Invite somebody by e-mail address (owner, administrator); replaces an open invitation of the same address
+	// CreateInvitation Invite somebody by e-mail address (owner, administrator)
 	// (POST /api/v1/invitations)
 	CreateInvitation(ctx context.Context, request CreateInvitationRequestObject) (CreateInvitationResponseObject, error)
 	// DeleteInvitation Take an invitation back (owner, administrator)
@@ -6499,6 +6893,15 @@ type StrictServerInterface interface {
 	// EndToken End an API token
 	// (DELETE /api/v1/me/tokens/{tokenId})
 	EndToken(ctx context.Context, request EndTokenRequestObject) (EndTokenResponseObject, error)
+	// ListPendingShares The invited people who get a note when they join
+	// (GET /api/v1/notes/{id}/invitations)
+	ListPendingShares(ctx context.Context, request ListPendingSharesRequestObject) (ListPendingSharesResponseObject, error)
+	// DeletePendingShare Take a note out of an open invitation (editors)
+	// (DELETE /api/v1/notes/{id}/invitations/{invitationId})
+	DeletePendingShare(ctx context.Context, request DeletePendingShareRequestObject) (DeletePendingShareResponseObject, error)
+	// SetPendingShare Add a note to an open invitation (owner, administrator), or change its role (editors)
+	// (PUT /api/v1/notes/{id}/invitations/{invitationId})
+	SetPendingShare(ctx context.Context, request SetPendingShareRequestObject) (SetPendingShareResponseObject, error)
 	// ListLinks The public links of a note, newest first
 	// (GET /api/v1/notes/{id}/links)
 	ListLinks(ctx context.Context, request ListLinksRequestObject) (ListLinksResponseObject, error)
@@ -6763,6 +7166,48 @@ func (sh *strictHandler) DownloadAudit(ctx *gin.Context, params DownloadAuditPar
 	}
 }
 
+// OpenInvitation operation middleware
+func (sh *strictHandler) OpenInvitation(ctx *gin.Context) {
+	var request OpenInvitationRequestObject
+
+	var body OpenInvitationJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.OpenInvitation(ctx, request.(OpenInvitationRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "OpenInvitation")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(OpenInvitationResponseObject); ok {
+		if err := validResponse.VisitOpenInvitationResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // Login operation middleware
 func (sh *strictHandler) Login(ctx *gin.Context) {
 	var request LoginRequestObject
@@ -7017,6 +7462,48 @@ func (sh *strictHandler) ResetPassword(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ResetPasswordResponseObject); ok {
 		if err := validResponse.VisitResetPasswordResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// SendInvitation operation middleware
+func (sh *strictHandler) SendInvitation(ctx *gin.Context) {
+	var request SendInvitationRequestObject
+
+	var body SendInvitationJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.SendInvitation(ctx, request.(SendInvitationRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SendInvitation")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SendInvitationResponseObject); ok {
+		if err := validResponse.VisitSendInvitationResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
@@ -8467,6 +8954,104 @@ func (sh *strictHandler) EndToken(ctx *gin.Context, tokenId string) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(EndTokenResponseObject); ok {
 		if err := validResponse.VisitEndTokenResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListPendingShares operation middleware
+func (sh *strictHandler) ListPendingShares(ctx *gin.Context, id NoteId) {
+	var request ListPendingSharesRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.ListPendingShares(ctx, request.(ListPendingSharesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListPendingShares")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListPendingSharesResponseObject); ok {
+		if err := validResponse.VisitListPendingSharesResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// DeletePendingShare operation middleware
+func (sh *strictHandler) DeletePendingShare(ctx *gin.Context, id NoteId, invitationId string) {
+	var request DeletePendingShareRequestObject
+
+	request.Id = id
+	request.InvitationId = invitationId
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.DeletePendingShare(ctx, request.(DeletePendingShareRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "DeletePendingShare")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(DeletePendingShareResponseObject); ok {
+		if err := validResponse.VisitDeletePendingShareResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// SetPendingShare operation middleware
+func (sh *strictHandler) SetPendingShare(ctx *gin.Context, id NoteId, invitationId string) {
+	var request SetPendingShareRequestObject
+
+	request.Id = id
+	request.InvitationId = invitationId
+
+	var body SetPendingShareJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.SetPendingShare(ctx, request.(SetPendingShareRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetPendingShare")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SetPendingShareResponseObject); ok {
+		if err := validResponse.VisitSetPendingShareResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

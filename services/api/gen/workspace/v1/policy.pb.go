@@ -113,8 +113,13 @@ type Policy struct {
 	// The most open rule that the owner may choose. It replaces any choice that is more open. With it,
 	// ApplyWorkspace ignores sign_up and email_domains, which can be set for a service that does not know it.
 	SignUpCeiling SignUp `protobuf:"varint,14,opt,name=sign_up_ceiling,json=signUpCeiling,proto3,enum=workspace.v1.SignUp" json:"sign_up_ceiling,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// With SIGN_UP_OPEN and no email_domains: somebody has chosen it. Without it, a stored policy is open only in
+	// a local workspace. ApplyWorkspace ignores it.
+	OpenChosen bool `protobuf:"varint,15,opt,name=open_chosen,json=openChosen,proto3" json:"open_chosen,omitempty"`
+	// With SIGN_UP_INVITATION: the people of the identity provider need none. ApplyWorkspace ignores it.
+	ProviderAdmits bool `protobuf:"varint,16,opt,name=provider_admits,json=providerAdmits,proto3" json:"provider_admits,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Policy) Reset() {
@@ -229,6 +234,20 @@ func (x *Policy) GetSignUpCeiling() SignUp {
 		return x.SignUpCeiling
 	}
 	return SignUp_SIGN_UP_UNSPECIFIED
+}
+
+func (x *Policy) GetOpenChosen() bool {
+	if x != nil {
+		return x.OpenChosen
+	}
+	return false
+}
+
+func (x *Policy) GetProviderAdmits() bool {
+	if x != nil {
+		return x.ProviderAdmits
+	}
+	return false
 }
 
 // Limits are the limits of a workspace; 0 means no limit. A limit below the current usage deletes
@@ -366,7 +385,7 @@ var File_workspace_v1_policy_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x19workspace/v1/policy.proto\x12\fworkspace.v1\"\x97\x04\n" +
+	"\x19workspace/v1/policy.proto\x12\fworkspace.v1\"\xe1\x04\n" +
 	"\x06Policy\x12-\n" +
 	"\asign_up\x18\x01 \x01(\x0e2\x14.workspace.v1.SignUpR\x06signUp\x12#\n" +
 	"\remail_domains\x18\x02 \x03(\tR\femailDomains\x12,\n" +
@@ -380,7 +399,10 @@ const file_workspace_v1_policy_proto_rawDesc = "" +
 	"\x10search_languages\x18\v \x03(\tR\x0fsearchLanguages\x12\x16\n" +
 	"\x06moving\x18\f \x01(\bR\x06moving\x12 \n" +
 	"\vunavailable\x18\r \x01(\bR\vunavailable\x12<\n" +
-	"\x0fsign_up_ceiling\x18\x0e \x01(\x0e2\x14.workspace.v1.SignUpR\rsignUpCeiling\"~\n" +
+	"\x0fsign_up_ceiling\x18\x0e \x01(\x0e2\x14.workspace.v1.SignUpR\rsignUpCeiling\x12\x1f\n" +
+	"\vopen_chosen\x18\x0f \x01(\bR\n" +
+	"openChosen\x12'\n" +
+	"\x0fprovider_admits\x18\x10 \x01(\bR\x0eproviderAdmits\"~\n" +
 	"\x06Limits\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +
 	"\x05notes\x18\x02 \x01(\x05R\x05notes\x12\x14\n" +

@@ -94,8 +94,8 @@ type ApplyWorkspaceRequest struct {
 	Policy *Policy `protobuf:"bytes,7,opt,name=policy,proto3" json:"policy,omitempty"`
 	// Not set: as the settings of the user service say.
 	SignIn *SignIn `protobuf:"bytes,8,opt,name=sign_in,json=signIn,proto3" json:"sign_in,omitempty"`
-	// A new workspace admits only invited people, not everybody, until its owner chooses. Ignored if
-	// the workspace exists.
+	// Until its owner chooses, a new workspace admits only invited people, and not those of its identity
+	// provider. Ignored if the workspace exists.
 	BeginsByInvitation bool `protobuf:"varint,9,opt,name=begins_by_invitation,json=beginsByInvitation,proto3" json:"begins_by_invitation,omitempty"`
 	// For the target of a move: the workspace is created with this id, which no stack has used before, and
 	// without an owner. It adopts nothing: FAILED_PRECONDITION "workspace-exists" if another workspace has
@@ -238,7 +238,7 @@ func (x *ApplyWorkspaceRequest) GetOwnerRules() *OwnerRules {
 // OwnerRules are what a workspace's owner has chosen in the app.
 type OwnerRules struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// open, invitation or closed.
+	// As sign_up in an archive's rules.json.
 	SignUp        string   `protobuf:"bytes,1,opt,name=sign_up,json=signUp,proto3" json:"sign_up,omitempty"`
 	EmailDomains  []string `protobuf:"bytes,2,rep,name=email_domains,json=emailDomains,proto3" json:"email_domains,omitempty"`
 	SecondFactor  bool     `protobuf:"varint,3,opt,name=second_factor,json=secondFactor,proto3" json:"second_factor,omitempty"`
@@ -972,8 +972,10 @@ type Workspace struct {
 	// Not set without an owner, or by releases before 0.8.0.
 	OwnerRules *OwnerRules `protobuf:"bytes,17,opt,name=owner_rules,json=ownerRules,proto3" json:"owner_rules,omitempty"`
 	// The present owner's address and name. Likewise.
-	OwnerEmail    string `protobuf:"bytes,18,opt,name=owner_email,json=ownerEmail,proto3" json:"owner_email,omitempty"`
-	OwnerName     string `protobuf:"bytes,19,opt,name=owner_name,json=ownerName,proto3" json:"owner_name,omitempty"`
+	OwnerEmail string `protobuf:"bytes,18,opt,name=owner_email,json=ownerEmail,proto3" json:"owner_email,omitempty"`
+	OwnerName  string `protobuf:"bytes,19,opt,name=owner_name,json=ownerName,proto3" json:"owner_name,omitempty"`
+	// It was open without anybody's choice, and is not local.
+	SignUpWasOpen bool `protobuf:"varint,20,opt,name=sign_up_was_open,json=signUpWasOpen,proto3" json:"sign_up_was_open,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1141,6 +1143,13 @@ func (x *Workspace) GetOwnerName() string {
 	return ""
 }
 
+func (x *Workspace) GetSignUpWasOpen() bool {
+	if x != nil {
+		return x.SignUpWasOpen
+	}
+	return false
+}
+
 type Usage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The number of active people.
@@ -1279,7 +1288,7 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x18ReleaseWorkspaceResponse\";\n" +
 	"\x16DeleteWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x19\n" +
-	"\x17DeleteWorkspaceResponse\"\x8c\x06\n" +
+	"\x17DeleteWorkspaceResponse\"\xb5\x06\n" +
 	"\tWorkspace\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -1305,7 +1314,8 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\vowner_email\x18\x12 \x01(\tR\n" +
 	"ownerEmail\x12\x1d\n" +
 	"\n" +
-	"owner_name\x18\x13 \x01(\tR\townerNameB\x10\n" +
+	"owner_name\x18\x13 \x01(\tR\townerName\x12'\n" +
+	"\x10sign_up_was_open\x18\x14 \x01(\bR\rsignUpWasOpenB\x10\n" +
 	"\x0e_sign_up_fixed\"~\n" +
 	"\x05Usage\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +

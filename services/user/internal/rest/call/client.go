@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/session"
+	"noteworks.dev/services/user/internal/tenant"
 )
 
 // maxAgent is the length at which a User-Agent is cut, in characters. Those of browsers have about
@@ -33,11 +34,12 @@ func (s *Site) ClientOf(c *gin.Context) session.Client {
 
 // PostOf returns how to write to people because of this request: with links to its host, and in its
 // language. It returns the zero Post if no e-mail is sent.
-func (s *Site) PostOf(c *gin.Context) mail.Post {
+func (s *Site) PostOf(c *gin.Context, in tenant.ID) (mail.Post, error) {
 	if !s.SendsMail {
-		return mail.Post{}
+		return mail.Post{}, nil
 	}
-	return mail.Post{Origin: s.PublicAddress(c), Language: languageOf(c)}
+	title, err := s.Workspaces.Title(c.Request.Context(), in)
+	return mail.Post{Origin: s.PublicAddress(c), Language: languageOf(c), Workspace: title}, err
 }
 
 // languageOf returns the language of the request's sender.

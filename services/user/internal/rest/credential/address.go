@@ -30,7 +30,11 @@ func (h *Handlers) RequestEmailChange(ctx context.Context, request userrest.Requ
 	if err := call.Admit(ctx, h.Letters, string(me.ID)); err != nil { // it also limits guessing the password
 		return nil, err
 	}
-	return userrest.RequestEmailChange202Response{}, h.Accounts.RequestEmail(ctx, me, to, password, h.PostOf(c))
+	post, err := h.PostOf(c, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
+	return userrest.RequestEmailChange202Response{}, h.Accounts.RequestEmail(ctx, me, to, password, post)
 }
 
 // ConfirmEmailChange changes the address of the signed-in person.
@@ -40,6 +44,10 @@ func (h *Handlers) ConfirmEmailChange(ctx context.Context, request userrest.Conf
 	if code == onetime.None || len(code) > 100 {
 		return nil, errs.Invalid("invalid-code", "This is not a valid code for a new address. Please open the whole link.").WithField("code")
 	}
-	changed, err := h.Accounts.ConfirmEmail(ctx, call.Actor(ctx), code, h.PostOf(c))
+	post, err := h.PostOf(c, call.Actor(ctx).Workspace)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := h.Accounts.ConfirmEmail(ctx, call.Actor(ctx), code, post)
 	return userrest.ConfirmEmailChange200JSONResponse(h.SelfOf(person.Actor{Person: changed})), err
 }

@@ -1,6 +1,7 @@
 package credential
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/rest/call"
@@ -27,6 +29,9 @@ func (h *Handlers) Register(ctx context.Context, request userrest.RegisterReques
 	signed, err := h.Sessions.SignUp(ctx, in, h.ClientOf(c), person.Registration{
 		Email: request.Body.Email, Name: request.Body.Name, Password: request.Body.Password,
 	}, codeOf(request.Body.Invitation))
+	if errors.Is(err, admission.ErrUnverified) && h.SendsMail {
+		return nil, cmp.Or[error](h.mailInvitation(c, in, request.Body.Email), errInvitationSent)
+	}
 	if err != nil {
 		return nil, asking(err)
 	}

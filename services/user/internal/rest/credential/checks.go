@@ -57,8 +57,12 @@ func (h *Handlers) CheckMail(ctx context.Context, _ userrest.CheckMailRequestObj
 	if err := call.Admit(ctx, h.Letters, string(me.Workspace)+" test"); err != nil {
 		return nil, err
 	}
+	post, err := h.PostOf(c, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
 	m := mail.Message{ID: uuid.NewString(), To: me.Email}
-	m.Subject, m.Text = h.PostOf(c).For(me.Person).Test()
+	m.Subject, m.Text = post.For(me.Person).Test()
 	said, change := h.TryMail(ctx, m)
 	if change == "" {
 		return userrest.CheckMail200JSONResponse(checkOf(true, said)), nil

@@ -63,7 +63,11 @@ func (h *Handlers) SendPasswordReset(ctx context.Context, request userrest.SendP
 	if err := call.Admit(ctx, h.Letters, string(in)+" "+string(email)); err != nil {
 		return nil, err
 	}
-	if err := h.Sessions.SendReset(ctx, in, email, h.PostOf(c)); err != nil {
+	post, err := h.PostOf(c, in)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Sessions.SendReset(ctx, in, email, post); err != nil {
 		return nil, err
 	}
 	return userrest.SendPasswordReset202Response{}, nil
