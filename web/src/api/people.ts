@@ -27,9 +27,11 @@ import type {
   ManagedSiteList,
   SiteList,
   NewGroup,
+  OpenedInvitation,
   OpenSession,
   OpenSessionList,
   PasswordResetCode,
+  PendingShareList,
   ProfileChange,
   Push,
   PushSubscription,
@@ -44,6 +46,8 @@ import type {
 
 const at = (id: string) => `/api/v1/users/${encodeURIComponent(id)}`
 const links = (note: string) => `/api/v1/notes/${encodeURIComponent(note)}/links`
+const pending = (note: string, invitation = '') =>
+  `/api/v1/notes/${encodeURIComponent(note)}/invitations${invitation && '/' + encodeURIComponent(invitation)}`
 const group = (id: string) => `/api/v1/groups/${encodeURIComponent(id)}`
 
 /** Selects entries of the audit log. Times are ISO dates; `to` is exclusive. */
@@ -141,8 +145,14 @@ export function peopleApi(send: Send) {
     /** Open invitations. Their codes are missing: only `invite` returns a code. */
     invitations: (signal?: AbortSignal) => everyPage<Invitation>((cursor) =>
       send<InvitationList>('/api/v1/invitations', { query: { cursor, limit: 100 }, signal })),
-    /** Replaces an open invitation for the same address. */
-    invite: (body: InvitationDraft) => send<InvitationWithCode>('/api/v1/invitations', { method: 'POST', body }),
+    /** The invited people who get a note when they join. */
+    pendingShares: (note: string, signal?: AbortSignal) =>
+      send<PendingShareList>(pending(note), { signal }).then((list) => list.items),
+    sharePending: (note: string, invitation: string, role: string) =>
+      send<void>(pending(note, invitation), { method: 'PUT', body: { role } }),
+    unsharePending: (note: string, invitation: string) => send<void>(pending(note, invitation), { method: 'DELETE' }),
+    invite: (body: InvitationDraft & { replace: boolean }) =>
+      send<InvitationWithCode>('/api/v1/invitations', { method: 'POST', body }),
     /** A page of the audit log, newest first. */
     audit: (filter: AuditFilter, cursor?: string, signal?: AbortSignal) =>
       send<AuditEntryList>('/api/v1/audit', { query: { ...filter, cursor }, signal }),
@@ -158,6 +168,12 @@ export function peopleApi(send: Send) {
  * none.
  */
 export const readWorkspace = (send: Send) => send<Workspace>('/api/v1/workspace')
+
+export const openInvitation = (send: Send, code: string) =>
+  send<OpenedInvitation>('/api/v1/auth/invitation', { method: 'POST', body: { code } })
+
+export const sendInvitation = (send: Send, email: string) =>
+  send<void>('/api/v1/auth/send-invitation', { method: 'POST', body: { email } })
 
 /** Sends a link for a new password by e-mail, if the address has an account. Needs no session. */
 export const sendPasswordReset = (send: Send, email: string) => send<void>('/api/v1/auth/send-password-reset', { method: 'POST', body: { email } })

@@ -34,7 +34,8 @@ export const keys = {
   withheld: (id: string) => ['withheld', id] as const,
   publicAbove: (id: string) => ['publicAbove', id] as const,
   /** All that say who sees a note. */
-  access: (id: string): QueryKey[] => [keys.shares(id), keys.groupShares(id), keys.readers(id), keys.publicAbove(id)],
+  access: (id: string): QueryKey[] =>
+    [keys.shares(id), keys.groupShares(id), keys.readers(id), keys.publicAbove(id), keys.pendingShares(id)],
   accessRequests: (id: string) => ['accessRequests', id] as const,
   threads: (id: string) => ['threads', id] as const,
   links: (id: string) => ['links', id] as const,
@@ -55,6 +56,7 @@ export const keys = {
   sites: ['sites'] as const,
   linksOf: (person: string) => ['sites', person] as const,
   joinLinks: ['join-links'] as const,
+  pendingShares: (id: string) => ['invitations', id] as const,
   admission: ['admission'] as const,
   backup: ['backup'] as const,
   scim: ['scim'] as const,

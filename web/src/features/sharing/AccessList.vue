@@ -19,8 +19,10 @@ import { usePeople } from '@/data/people/store'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import GroupRow from './GroupRow.vue'
+import { usePendingShares } from './invitations'
 import LinkList from './LinkList.vue'
 import MakeOwner from './MakeOwner.vue'
+import PendingRow from './PendingRow.vue'
 import { useCanShare, useGroupName, useGroupShares, useLinks, usePublicAbove, useReaders, useShares } from './queries'
 import RoleSelect from './RoleSelect.vue'
 import ShareReason from './ShareReason.vue'
@@ -36,14 +38,20 @@ const notices = useNotices()
 const shares = useShares(() => props.note)
 const groups = useGroupShares(() => props.note)
 const links = useLinks(() => props.note)
+const pending = usePendingShares(() => props.note.id)
 const publicAbove = usePublicAbove(() => props.note)
 const groupName = useGroupName()
-const loadError = computed(() => [shares.error.value, groups.error.value, readers.error.value].find((error) => error instanceof ApiError))
+const loadError = computed(() =>
+  [shares, groups, readers, pending].map(({ error }) => error.value).find((error) => error instanceof ApiError),
+)
 /** People who see the note only as members of groups. There may be thousands, so they come in pages. */
 const showMembers = ref(false)
 const readers = useReaders(() => props.note, () => showMembers.value)
 const members = computed(() => readers.data.value?.pages.flatMap((page) => page.items).filter(({ userId }) => !shares.data.value?.some((own) => own.userId === userId)) ?? [])
 const nobody = computed(() => shares.data.value?.length === 0 && groups.data.value?.length === 0)
+const isPrivate = computed(
+  () => nobody.value && links.data.value?.length === 0 && pending.data.value?.length === 0 && !publicAbove.data.value,
+)
 const failure = ref<ApiError>()
 const canShare = useCanShare(() => props.note)
 const nameOf = (id: string, name: string) => people.label({ id, name })
@@ -158,6 +166,13 @@ async function attempt(action: () => Promise<void>) {
           </IconButton>
         </div>
       </li>
+      <PendingRow
+        v-for="(share, index) in pending.data.value"
+        :key="share.invitation.id + index"
+        :note-id="note.id"
+        :share="share"
+        :can-share="canShare"
+      />
     </ul>
     <details v-if="groups.data.value?.length" class="mt-1" @toggle="showMembers = ($event.target as HTMLDetailsElement).open">
       <summary class="cursor-pointer py-1.5 text-s text-muted">{{ $t('share.members') }}</summary>
@@ -173,7 +188,7 @@ async function attempt(action: () => Promise<void>) {
     </details>
     <ErrorNote v-if="loadError" :error="loadError" :title="$t('error.title.load')" :retry="reload" />
     <SkeletonLines v-else-if="shares.isPending.value" :rows="1" />
-    <p v-else-if="nobody && links.data.value?.length === 0 && !publicAbove.data.value && isMe(note.owner.id)" class="mt-1 text-s text-muted">{{ $t('share.only') }}</p>
+    <p v-else-if="isPrivate && isMe(note.owner.id)" class="mt-1 text-s text-muted">{{ $t('share.only') }}</p>
     <p v-if="publicAbove.data.value" class="mt-2 flex items-center gap-3 rounded-lg bg-warn-soft px-2 py-2">
       <Globe class="size-4 shrink-0" aria-hidden="true" />{{ $t('share.publicAbove') }}
     </p>

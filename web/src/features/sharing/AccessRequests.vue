@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
-import { useQueryClient } from '@tanstack/vue-query'
-import { ref } from 'vue'
+import { useQuery, useQueryClient } from '@tanstack/vue-query'
+import { computed, reactive, ref } from 'vue'
 import type { AccessRequest, Note, ShareRole } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
@@ -16,10 +16,21 @@ import RoleSelect from './RoleSelect.vue'
 
 /** Who asks to see the note. `share` gives a person access. */
 const props = defineProps<{ note: Note; share: (person: { id: string; name: string }, role: ShareRole) => Promise<void> }>()
-const { notes } = useRuntime()
+const { notes, people } = useRuntime()
 const client = useQueryClient()
 const requests = useAccessRequests(() => props.note)
-const role = ref<ShareRole>('viewer')
+const roles = reactive(new Map<string, ShareRole>())
+const roleOf = ({ user }: AccessRequest) => roles.get(user.id) ?? 'viewer'
+
+/** Two people can have one name, so each row shows the address. */
+const ids = computed(() => requests.data.value?.slice(0, 100).map(({ user }) => user.id) ?? [])
+const { data: askers } = useQuery({
+  queryKey: computed(() => [...keys.accessRequests(props.note.id), ids.value]),
+  queryFn: () => people.withIds(ids.value),
+  enabled: computed(() => ids.value.length > 0),
+})
+const addressOf = ({ user }: AccessRequest) => askers.value?.find(({ id }) => id === user.id)?.email
+
 const busy = ref(false)
 const failure = ref<ApiError>()
 
@@ -42,10 +53,23 @@ async function answer({ user }: AccessRequest, action: () => Promise<void>) {
     <ul>
       <li v-for="request in requests.data.value" :key="request.user.id" class="flex flex-wrap items-center gap-2 py-1.5">
         <PersonBadge :id="request.user.id" :name="request.user.name" small />
-        <p class="min-w-40 flex-1">{{ $t('share.asks', { name: request.user.name }) }}</p>
+        <div class="min-w-40 flex-1">
+          <p>{{ $t('share.asks', { name: request.user.name }) }}</p>
+          <bdi class="block min-h-5 text-s text-muted [overflow-wrap:anywhere]">{{ addressOf(request) }}</bdi>
+        </div>
         <div class="flex items-center gap-1">
-          <RoleSelect v-model="role" :label="$t('share.roleOf', { name: request.user.name })" />
-          <AppButton kind="primary" :disabled="busy" @click="answer(request, () => share(request.user, role))">{{ $t('share.add') }}</AppButton>
+          <RoleSelect
+            :model-value="roleOf(request)"
+            :label="$t('share.roleOf', { name: request.user.name })"
+            @update:model-value="roles.set(request.user.id, $event)"
+          />
+          <AppButton
+            kind="primary"
+            :disabled="busy"
+            @click="answer(request, () => share(request.user, roleOf(request)))"
+          >
+            {{ $t('share.add') }}
+          </AppButton>
           <IconButton
             :label="$t('share.decline', { name: request.user.name })"
             :disabled="busy"

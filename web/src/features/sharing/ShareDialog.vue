@@ -18,7 +18,6 @@ import { usePeople } from '@/data/people/store'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
-import { hasTyped } from '@/ui/fold'
 import AccessList from './AccessList.vue'
 import AccessRequests from './AccessRequests.vue'
 import ColleagueLink from './ColleagueLink.vue'
@@ -26,17 +25,10 @@ import GuestInvite from './GuestInvite.vue'
 import LinkForm from './LinkForm.vue'
 import { isAddress, usePersonSearch } from './search'
 import { everybody, useCanShare, useGroupName, useGroups, useGroupShares, useShares } from './queries'
+import { isTyped, recipientsFor, type Recipient } from './recipients'
 import RestrictSwitch from './RestrictSwitch.vue'
 import RoleSelect from './RoleSelect.vue'
 import SiteForm from './SiteForm.vue'
-
-/** A person or a group that the note can be shared with. */
-interface Recipient {
-  id: string
-  name: string
-  detail: string
-  group: boolean
-}
 
 const props = defineProps<{ note: Note }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -72,17 +64,19 @@ function hasAccess({ id, group }: Recipient): boolean {
   return id === props.note.owner.id || (shares.data.value ?? []).some((share) => share.userId === id && share.ownRole)
 }
 
-const matchingGroups = computed<Recipient[]>(() => {
-  if (!text.value.trim()) return []
-  const all = (groups.data.value ?? []).map(({ id, name, memberCount }) => ({ id, name, detail: t('groups.count', memberCount), group: true }))
-  return [wholeWorkspace.value, ...all].filter(({ name }) => hasTyped(name, text.value)).slice(0, 5)
-})
+/** They stay while the next search runs, so that the list does not jump, but cannot be chosen then. */
 const results = computed<Recipient[]>(() => {
-  if (picked.value) return []
-  const found = search.found.value.filter((person) => person.active)
-  return [...matchingGroups.value, ...found.map(({ id, name, email }) => ({ id, name, detail: email, group: false }))]
+  if (picked.value || !search.answered.value) return []
+  const found = search.found.value
+    .filter((person) => person.active)
+    .map(({ id, name, email }) => ({ id, name, detail: email, group: false }))
+  const all = (groups.data.value ?? [])
+    .map(({ id, name, memberCount }) => ({ id, name, detail: t('groups.count', memberCount), group: true }))
+  return recipientsFor(search.answered.value, found, all, wholeWorkspace.value)
 })
-const { active, onKey, option } = useChoice(results, (one) => !hasAccess(one) && pick(one))
+const canPick = (one?: Recipient): one is Recipient => !!one && search.done.value && !hasAccess(one)
+const { active, onKey, option } = useChoice(results, (one) => canPick(one) && pick(one))
+watch(results, ([first]) => first && !isTyped(first, text.value) && (active.value = -1))
 const nobody = computed(() => search.done.value && !results.value.length && !picked.value)
 
 /** An address without an account, which the person may invite. */
@@ -108,8 +102,9 @@ onScopeDispose(search.stop)
 
 /** What the button adds: the chosen one, or the only result. */
 const candidate = computed(() => {
-  const one = picked.value ?? (results.value.length === 1 ? results.value[0] : undefined)
-  return one && !hasAccess(one) ? one : undefined
+  if (picked.value) return hasAccess(picked.value) ? undefined : picked.value
+  const [only, other] = results.value
+  return !other && canPick(only) && isTyped(only, text.value) ? only : undefined
 })
 
 async function shareWithPerson({ id, name }: { id: string; name: string }, as: ShareRole) {
@@ -173,7 +168,7 @@ async function submit() {
             :id="`person-${index}`"
             :key="one.id"
             v-bind="option(index)"
-            :aria-disabled="hasAccess(one) || undefined"
+            :aria-disabled="!canPick(one) || undefined"
             class="row cursor-pointer"
             :class="index === active && 'bg-hover'"
           >
@@ -191,7 +186,14 @@ async function submit() {
         >
           <Users class="size-4" aria-hidden="true" />{{ $t('share.withEverybody', { name: wholeWorkspace.name }) }}
         </button>
-        <GuestInvite v-if="stranger" :key="stranger" :email="stranger" :note-id="note.id" :role="role" />
+        <GuestInvite
+          v-if="stranger"
+          :key="stranger"
+          :email="stranger"
+          :note-id="note.id"
+          :role="role"
+          @added="text = ''"
+        />
         <p v-else-if="nobody" class="mt-2 text-s text-muted" role="status">{{ $t('share.nobody') }} {{ joinable }}</p>
         <ErrorNote v-if="failure ?? search.failure.value" :error="(failure ?? search.failure.value)!" class="mt-3" />
       </form>

@@ -1,4 +1,4 @@
-import { ref, shallowRef, watch, type Ref } from 'vue'
+import { computed, ref, shallowRef, watch, type Ref } from 'vue'
 import type { User } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import { useRuntime } from '@/data/runtime'
@@ -11,8 +11,9 @@ export const isAddress = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text)
 export function usePersonSearch(text: Ref<string>) {
   const { people } = useRuntime()
   const found = shallowRef<User[]>([])
-  /** The results belong to the current text. */
-  const done = ref(false)
+  /** The text that the results belong to. */
+  const answered = ref('')
+  const done = computed(() => answered.value !== '' && answered.value === text.value.trim())
   const failure = shallowRef<ApiError>()
   let timer: ReturnType<typeof setTimeout> | undefined
   let request: AbortController | undefined
@@ -24,11 +25,10 @@ export function usePersonSearch(text: Ref<string>) {
 
   watch(text, (now) => {
     stop()
-    done.value = false
     failure.value = undefined
     const wanted = now.trim()
-    if (!wanted) found.value = []
-    else timer = setTimeout(() => void search(wanted), pause)
+    if (wanted) timer = setTimeout(() => void search(wanted), pause)
+    else [found.value, answered.value] = [[], '']
   })
 
   async function search(wanted: string): Promise<void> {
@@ -37,11 +37,11 @@ export function usePersonSearch(text: Ref<string>) {
       const answer = isAddress(wanted) ? await people.withEmail(wanted, mine.signal) : await people.find(wanted, mine.signal)
       if (mine.signal.aborted) return
       found.value = answer
-      done.value = true
+      answered.value = wanted
     } catch (err) {
       if (!mine.signal.aborted && err instanceof ApiError) failure.value = err
     }
   }
 
-  return { found, done, failure, stop }
+  return { found, answered, done, failure, stop }
 }

@@ -1,26 +1,27 @@
 <script setup lang="ts">
 import { MailPlus } from '@lucide/vue'
-import { useQuery, useQueryClient } from '@tanstack/vue-query'
+import { useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, useTemplateRef } from 'vue'
 import type { Invitation } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
-import { locale, t } from '@/i18n'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ConfirmButton from '@/ui/ConfirmButton.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { fullDate } from '@/ui/dates'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
+import InvitationState from '@/features/sharing/InvitationState.vue'
+import { useInvitations } from '@/features/sharing/invitations'
 import InviteDialog from './InviteDialog.vue'
 
 const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
 
-const list = useQuery({ queryKey: keys.invitations, queryFn: ({ signal }) => people.invitations(signal) })
+const list = useInvitations()
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
 const open = computed(() => list.data.value ?? [])
 const inviting = ref(false)
@@ -59,10 +60,7 @@ async function takeBack({ id, email }: Invitation) {
       <li v-for="invitation in open" :key="invitation.id" class="flex items-center gap-3 border-b border-line py-3" data-test="invitation">
         <div class="min-w-0 flex-1">
           <p class="font-medium [overflow-wrap:anywhere]"><bdi>{{ invitation.email }}</bdi></p>
-          <p class="text-s text-muted">
-            <template v-if="invitation.guest">{{ $t('members.guest') }} · </template>
-            <time :datetime="invitation.expiresAt">{{ $t('invitations.ends', { when: fullDate(invitation.expiresAt, locale) }) }}</time>
-          </p>
+          <InvitationState :invitation="invitation" />
         </div>
         <ConfirmButton
           :aria-label="$t('invitations.takeBackOf', { email: invitation.email })"

@@ -30,15 +30,21 @@ const { busy, failure, run } = useSubmit()
 /** The server returns each code only once; they are kept while the dialog is open. */
 const made = ref<InvitationWithCode[]>([])
 const refused = ref<{ email: string; why: string }[]>([])
+/** Addresses with an open invitation, which only a second click replaces. */
+const invited = ref<string[]>([])
 const finished = ref(false)
 
-const single = computed(() => (finished.value && made.value.length === 1 && !refused.value.length ? made.value[0] : undefined))
+const single = computed(() => {
+  const isAll = finished.value && !refused.value.length && !invited.value.length
+  return isAll && made.value.length === 1 ? made.value[0] : undefined
+})
 
 watch(open, (now) => {
   if (!now) return
   text.value = ''
   made.value = []
   refused.value = []
+  invited.value = []
   failure.value = undefined
   finished.value = false
 })
@@ -49,6 +55,7 @@ const submit = () =>
     const left = [...addresses.value]
     const skipped = left.length ? skippedIn(text.value) : [text.value.trim()]
     refused.value = skipped.map((email) => ({ email, why: t('invitations.noAddress') }))
+    invited.value = []
     try {
       for (; left.length && open.value; left.shift()) await invite(left[0]!)
       finished.value = made.value.length > 0
@@ -60,12 +67,23 @@ const submit = () =>
     }
   })
 
-async function invite(email: string) {
+const replaceInvited = () =>
+  run(async () => {
+    try {
+      for (; invited.value.length && open.value; invited.value.shift()) await invite(invited.value[0]!, true)
+      finished.value = made.value.length > 0
+    } finally {
+      emit('invited')
+    }
+  })
+
+async function invite(email: string, replace = false) {
   try {
-    made.value.push(await people.invite(guest.value ? { email, guest: true, guestDays: days.value } : { email }))
+    made.value.push(await people.invite({ email, replace, ...(guest.value && { guest: true, guestDays: days.value }) }))
   } catch (err) {
     const { code, field } = apiErrorOf(err)
     if (field !== 'email') throw err
+    if (code === 'already-invited') return void invited.value.push(email)
     refused.value.push({ email, why: t(code === 'already-member' ? 'invitations.member' : 'error.field.email') })
   }
 }
@@ -102,9 +120,18 @@ async function invite(email: string) {
           <span><span class="font-medium">{{ $t('guests.as') }}</span><span class="block text-s text-muted">{{ $t('guests.hint') }}</span></span>
         </label>
         <GuestDays v-if="guest" v-model="days" />
-        <ErrorNote v-if="failure" :error="failure" />
         <AppButton type="submit" kind="primary" class="min-h-10 w-fit" :busy="busy" :disabled="busy">{{ $t('invitations.make', addresses.length || 1) }}</AppButton>
       </form>
+      <ErrorNote v-if="failure" :error="failure" />
+      <div v-if="invited.length" role="alert" class="flex flex-col gap-2 rounded-lg bg-warn-soft px-3 py-2.5">
+        <p class="[overflow-wrap:anywhere]">
+          {{ $t('invitations.already', { emails: invited.join(', ') }) }}
+          {{ $t(guest ? 'invitations.replacingByGuest' : 'invitations.replacingByMember') }}
+        </p>
+        <AppButton class="w-fit" :disabled="busy" @click="replaceInvited">
+          {{ $t('invitations.replace', invited.length) }}
+        </AppButton>
+      </div>
       <p v-if="made.length" role="status" class="font-medium">{{ $t('invitations.count', made.length) }}</p>
       <template v-if="made.length && !busy">
         <p class="text-muted">{{ $t(made[0]!.sent ? 'invitations.allSent' : 'invitations.handOverAll') }}</p>

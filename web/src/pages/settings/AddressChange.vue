@@ -5,6 +5,7 @@ import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import { useNotices } from '@/ui/notices'
+import EmailField from '@/ui/EmailField.vue'
 import { useRuntime } from '@/data/runtime'
 import { codeIn } from '@/data/session/codes'
 import { useSession } from '@/data/session/store'
@@ -37,7 +38,7 @@ watch(() => codeIn(route.hash, 'email'), (code) => code && void confirm(code), {
   <button type="button" class="touch w-fit text-accent underline underline-offset-2" @click="asking = true">{{ $t('address.change') }}</button>
   <ConfirmDialog v-model:open="asking" harmless :title="$t('address.change')" :body="$t('address.hint')" :confirm="$t('address.send')" :incomplete="!email" :action="request">
     <label class="flex flex-col gap-1 font-medium">
-      {{ $t('address.next') }}<input v-model.trim="email" class="field font-normal" type="email" maxlength="254" autocomplete="email" />
+      {{ $t('address.next') }}<EmailField v-model="email" class="font-normal" autocomplete="email" />
     </label>
     <label v-if="session.user?.hasPassword" class="flex flex-col gap-1 font-medium">
       {{ $t('address.password') }}<input v-model="password" class="field font-normal" type="password" maxlength="1024" autocomplete="current-password" />

@@ -8,18 +8,30 @@ import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { useSubmit } from '@/ui/submit'
 import { useAdmission } from '@/data/session/admission'
+import { useWorkspace } from '@/data/session/workspace'
 import { domainsIn } from '../members/addresses'
 
 const { query, choose } = useAdmission()
 const admission = query.data
 const notices = useNotices()
 
-const choices = ['open', 'domains', 'invitation', 'closed'] as const
-const choice = ref<(typeof choices)[number]>()
+const { data: workspace } = useWorkspace()
+const provider = computed(() => workspace.value?.identityProvider)
+
+const all = ['open', 'domains', 'provider', 'invitation', 'closed'] as const
+type Choice = (typeof all)[number]
+const choices = computed(() => all.filter((one) => one !== 'provider' || provider.value))
+/** What verifies an address at one of the domains. */
+const verifier = computed(() => (workspace.value?.sendsMail ? 'mail' : provider.value ? 'provider' : 'nothing'))
+const hintOf = (one: Choice) =>
+  t(one === 'domains' ? `admission.verifiedBy.${verifier.value}` : `admission.hint.${one}`, { name: provider.value })
+
+const choice = ref<Choice>()
 const domains = ref('')
 watch(admission, (saved) => {
   if (!saved) return
   choice.value = saved.signUp === 'open' && saved.emailDomains.length ? 'domains' : saved.signUp
+  if (saved.providerAdmits) choice.value = 'provider'
   domains.value = saved.emailDomains.join(', ')
 }, { immediate: true })
 
@@ -30,7 +42,8 @@ async function save() {
   const signUp = choice.value
   if (!signUp) return
   await run(async () => {
-    await choose(signUp === 'domains' ? { signUp: 'open', emailDomains: domainsIn(domains.value) } : { signUp })
+    if (signUp === 'domains') await choose({ signUp: 'open', emailDomains: domainsIn(domains.value) })
+    else await choose(signUp === 'provider' ? { signUp: 'invitation', providerAdmits: true } : { signUp })
     notices.show(t('admission.saved'))
   })
 }
@@ -48,8 +61,8 @@ async function save() {
           <label class="touch flex items-start gap-3" :class="{ 'cursor-pointer': !admission.fixed }">
             <input v-model="choice" type="radio" name="admission" class="mt-1 size-4 shrink-0 accent-(--accent)" :value="one" />
             <span>
-              <span class="font-medium">{{ $t(`admission.choice.${one}`) }}</span>
-              <span class="block text-s text-muted">{{ $t(`admission.hint.${one}`) }}</span>
+              <span class="font-medium">{{ $t(`admission.choice.${one}`, { name: provider }) }}</span>
+              <span class="block text-s text-muted">{{ hintOf(one) }}</span>
             </span>
           </label>
           <div v-if="one === 'domains' && choice === one" class="ps-7">

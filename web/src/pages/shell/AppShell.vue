@@ -88,7 +88,7 @@ function follow(event: MouseEvent) {
       <RouterView />
     </div>
     <!-- At the bottom, so that the text above does not move. -->
-    <OpenDoorBanner v-if="session.can('manage-settings') && workspace.data.value?.signUp === 'open'" />
+    <OpenDoorBanner v-if="session.can('manage-settings')" />
     <WorkspaceNotices v-if="session.can('manage-settings')" />
     <SelfJoinBanner v-if="session.can('share')" />
     <NetworkBanner />

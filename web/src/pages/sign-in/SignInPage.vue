@@ -5,14 +5,16 @@ import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'
 import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
+import EmailField from '@/ui/EmailField.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '@/data/runtime'
-import { codeIn } from '@/data/session/codes'
 import { useEditing } from '@/data/saving/store'
 import { useSession } from '@/data/session/store'
 import { isMissing, useWorkspace } from '@/data/session/workspace'
 import ForgottenPassword from './ForgottenPassword.vue'
+import { useInvitation } from './invitation'
+import InvitationRequest from './InvitationRequest.vue'
 import PasswordField from './PasswordField.vue'
 import ProviderSignIn from './ProviderSignIn.vue'
 import WorkspaceMissing from './WorkspaceMissing.vue'
@@ -30,41 +32,34 @@ const title = computed(() => workspace.data.value?.title ?? t('app.name'))
 const heading = computed(() => t(joining.value ? 'signIn.join' : 'signIn.welcome', { workspace: title.value }))
 watchEffect(() => (document.title = heading.value))
 
-/**
- * The code of the invitation. It is removed from the address bar, where other people could read or
- * copy it.
- */
-const invitation = ref('')
-watch(
-  () => route.hash,
-  (hash) => {
-    const code = codeIn(hash, 'invitation')
-    if (!code) return
-    invitation.value = code
-    void router.replace({ path: route.path, query: route.query })
-  },
-  { immediate: true },
-)
+const { code: invitation, details: invited, isChecking, hasEnded, forget } = useInvitation()
 
 const policy = computed(() => workspace.data.value)
-/** Why the page shows no sign-up form. */
+/** Why the page shows no sign-up form. With `domains`, it offers an invitation by e-mail. */
 const barred = computed(() => {
-  if (!joining.value) return undefined
-  if (policy.value?.signUp === 'closed') return 'closed'
-  return policy.value?.signUp === 'invitation' && !invitation.value ? 'invitation' : undefined
+  const rule = policy.value
+  if (!joining.value || !rule) return undefined
+  if (rule.signUp === 'closed') return 'closed'
+  if (hasEnded.value) return 'ended'
+  const byDomain = rule.signUp === 'open' && !!rule.emailDomains?.length
+  if (invitation.value || (rule.signUp === 'open' && !byDomain)) return undefined
+  if (byDomain && rule.sendsMail && passwords.value) return 'domains'
+  return provider.value && (byDomain || rule.providerAdmits) ? 'provider' : 'invitation'
 })
 /**
  * The form waits until the workspace says how to sign in. While the server does not answer, it
  * assumes passwords.
  */
-const waiting = computed(() => workspace.isPending.value && (joining.value || !workspace.failureCount.value))
+const waiting = computed(() => {
+  if (joining.value) return workspace.isPending.value || isChecking.value
+  return workspace.isPending.value && !workspace.failureCount.value
+})
 const passwords = computed(() => policy.value?.passwordSignIn !== false)
 const provider = computed(() => policy.value?.identityProvider)
 const fillable = computed(() => passwords.value && !barred.value && !waiting.value)
-const domains = computed(() => {
-  const named = joining.value && !invitation.value ? (policy.value?.emailDomains ?? []) : []
-  return new Intl.ListFormat(locale.value, { type: 'disjunction' }).format(named)
-})
+const domains = computed(() =>
+  new Intl.ListFormat(locale.value, { type: 'disjunction' }).format(policy.value?.emailDomains ?? []),
+)
 
 const email = ref('')
 const name = ref('')
@@ -72,6 +67,8 @@ const password = ref('')
 const queued = ref(false)
 const { busy, failure, run } = useSubmit()
 const emailField = useTemplateRef('emailField')
+const focusEmail = () => (emailField.value?.$el as HTMLElement | undefined)?.focus()
+watch(invited, (details) => details?.email && (email.value = details.email), { immediate: true })
 const kept = ref(0)
 const isInMemory = ref(false)
 
@@ -86,7 +83,7 @@ watch(
 )
 watch(joining, () => {
   failure.value = undefined
-  void nextTick(() => emailField.value?.focus())
+  void nextTick(focusEmail)
 })
 
 const wrong = computed(() => failure.value?.status === 401 && failure.value.code !== 'guest-expired')
@@ -97,6 +94,7 @@ const refusals: Record<string, string> = {
   'invitation-invalid': 'invitation',
   'invitation-needed': 'needed',
   'email-domain-not-allowed': 'domain',
+  'address-invited': 'invited',
   'sign-up-closed': 'closed',
 }
 const refusal = computed(() => refusals[failure.value?.code ?? ''])
@@ -122,13 +120,17 @@ function back() {
   void router.replace({ name: 'sign-in', query: route.query })
 }
 
-const signUp = () => session.signUp({ email: email.value.trim(), name: name.value.trim(), password: password.value, invitation: invitation.value || undefined })
+async function signUp() {
+  const account = { email: email.value, name: name.value.trim(), password: password.value }
+  await session.signUp({ ...account, invitation: invitation.value || undefined })
+  forget()
+}
 
 async function submit() {
   await run(() => (joining.value ? signUp() : signIn()).finally(() => (queued.value = false)))
   question.value = failure.value?.secondFactor
   if (question.value) failure.value = undefined
-  if (badAddress.value) emailField.value?.focus()
+  if (badAddress.value) focusEmail()
   if (refusal.value) void workspace.refetch() // the workspace's rules have changed since the page loaded
 }
 </script>
@@ -150,25 +152,26 @@ async function submit() {
         <p v-else-if="kept">{{ $t('signIn.draftsKept', kept) }}</p>
       </div>
 
-      <p v-if="barred" data-test="barred">{{ $t(`signIn.barred.${barred}`) }}</p>
-      <p v-else-if="joining && invitation" class="mb-5 rounded-lg bg-accent-soft px-3 py-2.5">{{ $t('signIn.invited') }}</p>
+      <InvitationRequest v-if="barred === 'domains'" :domains="domains" />
+      <p v-else-if="barred" data-test="barred" :class="{ 'mb-4': provider }">
+        {{ $t(`signIn.barred.${barred}`, { name: provider }) }}
+      </p>
+      <p v-else-if="joining && invitation && !waiting" class="mb-5 rounded-lg bg-accent-soft px-3 py-2.5">
+        {{ $t(invited?.guest ? 'signIn.invitedAsGuest' : 'signIn.invited') }}
+      </p>
       <form v-if="fillable" class="flex flex-col gap-4" @submit.prevent="submit">
         <div class="flex flex-col gap-1">
           <label for="email" class="font-medium">{{ $t('signIn.email') }}</label>
-          <input
+          <EmailField
             id="email"
             ref="emailField"
             v-model="email"
-            class="field"
-            type="email"
             autocomplete="username"
             required
-            maxlength="254"
             autofocus
             :aria-invalid="badAddress || undefined"
-            :aria-describedby="explained ? 'form-error' : domains ? 'email-hint' : undefined"
+            :aria-describedby="explained ? 'form-error' : undefined"
           />
-          <p v-if="domains" id="email-hint" class="text-s text-muted [overflow-wrap:anywhere]">{{ $t('signIn.domains', { domains }) }}</p>
         </div>
         <div v-if="joining" class="flex flex-col gap-1">
           <label for="name" class="font-medium">{{ $t('signIn.name') }}</label>

@@ -13,6 +13,10 @@ export type Workspace = {
      */
     signUp: 'open' | 'invitation' | 'closed';
     /**
+     * With `invitation`: the people of the identity provider need none.
+     */
+    providerAdmits?: boolean;
+    /**
      * If not empty, addresses of these domains only, unless invited.
      */
     emailDomains?: Array<string>;
@@ -531,9 +535,13 @@ export type SignUp = 'open' | 'invitation' | 'closed';
 export type AdmissionChoice = {
     signUp: SignUp;
     /**
-     * If not empty, addresses of these domains only, unless invited. In lower case.
+     * If not empty, verified addresses of these domains only, unless invited. In lower case.
      */
     emailDomains?: Array<string>;
+    /**
+     * With `invitation`: the people of the identity provider need none. At Google, only those of `allowedDomains`.
+     */
+    providerAdmits?: boolean;
 };
 
 export type Admission = {
@@ -544,9 +552,14 @@ export type Admission = {
      */
     fixed: boolean;
     /**
-     * Anybody can sign up with a password, at another address than localhost.
+     * Anybody can sign up with a password, and the workspace is not local.
      */
     openToStrangers: boolean;
+    providerAdmits?: boolean;
+    /**
+     * Sign-up was open by default, and has closed because the workspace is not local. Any choice ends this.
+     */
+    wasOpen?: boolean;
     /**
      * The address for links that are passed on, if the installation has one.
      */
@@ -592,6 +605,10 @@ export type JoinLinkList = {
 export type InvitationDraft = {
     email: string;
     /**
+     * Unless it is false, the invitation replaces an open one of the same address. Otherwise that is 409 `already-invited`.
+     */
+    replace?: boolean;
+    /**
      * The person joins as a guest.
      */
     guest?: boolean;
@@ -610,6 +627,10 @@ export type InvitationDraft = {
 
 export type Invitation = {
     guest?: boolean;
+    /**
+     * What became of its e-mail, if it has one: `waiting`, `sent` to the mail server, or `failed`.
+     */
+    mail?: string;
     id: string;
     email: string;
     createdAt: string;
@@ -625,6 +646,49 @@ export type InvitationWithCode = Invitation & {
      * The invitation also goes out by e-mail.
      */
     sent?: boolean;
+    /**
+     * The link of an earlier invitation has stopped working.
+     */
+    replaced?: boolean;
+};
+
+export type InvitationCode = {
+    code: string;
+};
+
+export type OpenedInvitation = {
+    /**
+     * Missing for the join link.
+     */
+    email?: string;
+    guest: boolean;
+};
+
+export type InvitationRequest = {
+    email: string;
+};
+
+export type PendingRole = {
+    /**
+     * `viewer`, `commenter` or `editor`.
+     */
+    role: string;
+};
+
+export type PendingShare = {
+    invitation: Invitation;
+    /**
+     * `viewer`, `commenter` or `editor`.
+     */
+    role: string;
+    /**
+     * The invitation is to a note above.
+     */
+    above: boolean;
+};
+
+export type PendingShareList = {
+    items: Array<PendingShare>;
 };
 
 export type InvitationList = {
@@ -1206,6 +1270,54 @@ export type RegisterResponses = {
 };
 
 export type RegisterResponse = RegisterResponses[keyof RegisterResponses];
+
+export type OpenInvitationData = {
+    body: InvitationCode;
+    path?: never;
+    query?: never;
+    url: '/api/v1/auth/invitation';
+};
+
+export type OpenInvitationErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type OpenInvitationError = OpenInvitationErrors[keyof OpenInvitationErrors];
+
+export type OpenInvitationResponses = {
+    /**
+     * It works.
+     */
+    200: OpenedInvitation;
+};
+
+export type OpenInvitationResponse = OpenInvitationResponses[keyof OpenInvitationResponses];
+
+export type SendInvitationData = {
+    body: InvitationRequest;
+    path?: never;
+    query?: never;
+    url: '/api/v1/auth/send-invitation';
+};
+
+export type SendInvitationErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SendInvitationError = SendInvitationErrors[keyof SendInvitationErrors];
+
+export type SendInvitationResponses = {
+    /**
+     * It is on its way, unless the address has an account.
+     */
+    202: unknown;
+};
 
 export type LoginData = {
     body: Credentials;
@@ -2739,6 +2851,89 @@ export type EndLinkResponses = {
 };
 
 export type EndLinkResponse = EndLinkResponses[keyof EndLinkResponses];
+
+export type ListPendingSharesData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/invitations';
+};
+
+export type ListPendingSharesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListPendingSharesError = ListPendingSharesErrors[keyof ListPendingSharesErrors];
+
+export type ListPendingSharesResponses = {
+    /**
+     * Empty for a guest.
+     */
+    200: PendingShareList;
+};
+
+export type ListPendingSharesResponse = ListPendingSharesResponses[keyof ListPendingSharesResponses];
+
+export type DeletePendingShareData = {
+    body?: never;
+    path: {
+        id: string;
+        invitationId: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/invitations/{invitationId}';
+};
+
+export type DeletePendingShareErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type DeletePendingShareError = DeletePendingShareErrors[keyof DeletePendingShareErrors];
+
+export type DeletePendingShareResponses = {
+    /**
+     * The invitation stays open.
+     */
+    204: void;
+};
+
+export type DeletePendingShareResponse = DeletePendingShareResponses[keyof DeletePendingShareResponses];
+
+export type SetPendingShareData = {
+    body: PendingRole;
+    path: {
+        id: string;
+        invitationId: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/invitations/{invitationId}';
+};
+
+export type SetPendingShareErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SetPendingShareError = SetPendingShareErrors[keyof SetPendingShareErrors];
+
+export type SetPendingShareResponses = {
+    /**
+     * Saved.
+     */
+    204: void;
+};
+
+export type SetPendingShareResponse = SetPendingShareResponses[keyof SetPendingShareResponses];
 
 export type ListSitePagesData = {
     body?: never;
