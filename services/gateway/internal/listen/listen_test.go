@@ -266,7 +266,7 @@ func TestEndedSessionsAreKnownFromBeforeTheStart(t *testing.T) {
 	w.note.ensure()
 	w.listen()
 	w.browser("bob", "").isReady()
-	if !w.hub.Revocations().Revoked(live.Identity{Person: "ann", Session: "gone"}) {
+	if !w.hub.Revocations().Revoked(live.Identity{Workspace: workspace, Person: "ann", Session: "gone"}) {
 		t.Error("the session is not known to have ended")
 	}
 }

@@ -379,7 +379,7 @@ func TestTheListOfEndingsIsBounded(t *testing.T) {
 	if n := w.hub.Revocations().Len(); n >= many {
 		t.Errorf("%d kept", n)
 	}
-	newest := live.Identity{Person: "ann", Session: sessions[many-1]}
+	newest := live.Identity{Workspace: here, Person: "ann", Session: sessions[many-1]}
 	if !w.hub.Revocations().Revoked(newest) {
 		t.Error("the newest was forgotten")
 	}
@@ -481,6 +481,25 @@ func TestCursorsSurviveTheirTextOrAreRefused(t *testing.T) {
 	for _, text := range []string{"", "AA", "null", good + "A", good[1:], "A" + good[1:] + "=", strings.Repeat("A", 5000), good[:4] + "_" + good[5:], "*", ">", "ws.*.>"} {
 		if _, err := live.ParseCursor(text); !errors.Is(err, live.ErrCursor) {
 			t.Errorf("%q: %v", text, err)
+		}
+	}
+}
+
+// A restored copy has the ids of the original's people and API tokens.
+func TestARevocationEndsNothingInAnotherWorkspace(t *testing.T) {
+	t.Parallel()
+	for _, scope := range []string{"", "read"} {
+		w := startWorld(t, live.Limits{})
+		ben := w.who("ben", here)
+		ben.Scope = scope
+		w.pass(time.Millisecond)
+		w.end("copy", live.Revocation{Person: "ben"})
+		w.end("copy", live.Revocation{Person: "ben", Sessions: []string{ben.Session}})
+		if w.hub.Revocations().Revoked(ben) {
+			t.Errorf("with the scope %q, Ben is locked out of the original", scope)
+		}
+		if ben.Workspace = "copy"; !w.hub.Revocations().Revoked(ben) {
+			t.Errorf("with the scope %q, Ben is still in the copy", scope)
 		}
 	}
 }

@@ -12,11 +12,14 @@ import (
 type Revocations struct {
 	mu         sync.RWMutex
 	now        func() time.Time
-	sessions   expiring[string, struct{}]
-	people     expiring[string, before]
-	tokens     expiring[string, before] // by person; revokes their API tokens
+	sessions   expiring[scopedID, struct{}]
+	people     expiring[scopedID, before]
+	tokens     expiring[scopedID, before] // by person; revokes their API tokens
 	workspaces expiring[string, before]
 }
+
+// scopedID is an id within a workspace. A restored copy has the ids of the original.
+type scopedID struct{ workspace, id string }
 
 // before revokes all sessions that began until then, except one.
 type before struct {
@@ -53,13 +56,13 @@ func (l *Revocations) add(workspace string, e *Revocation, at time.Time) {
 	case e.Person == "":
 		l.workspaces.put(workspace, before{at: at}, until)
 	case len(e.Sessions) == 0:
-		l.people.put(e.Person, before{at: at, keep: e.Keep}, until)
+		l.people.put(scopedID{workspace, e.Person}, before{at: at, keep: e.Keep}, until)
 		if !e.KeepTokens {
-			l.tokens.put(e.Person, before{at: at}, until)
+			l.tokens.put(scopedID{workspace, e.Person}, before{at: at}, until)
 		}
 	default:
 		for _, s := range e.Sessions {
-			l.sessions.put(s, struct{}{}, until)
+			l.sessions.put(scopedID{workspace, s}, struct{}{}, until)
 		}
 	}
 }
@@ -69,14 +72,14 @@ func (l *Revocations) Revoked(who Identity) bool {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	now := l.now()
-	if _, ok := l.sessions.get(who.Session, now); ok {
+	if _, ok := l.sessions.get(scopedID{who.Workspace, who.Session}, now); ok {
 		return true
 	}
 	people := &l.people
 	if who.Scope != "" {
 		people = &l.tokens
 	}
-	if b, ok := people.get(who.Person, now); ok && b.ends(who) {
+	if b, ok := people.get(scopedID{who.Workspace, who.Person}, now); ok && b.ends(who) {
 		return true
 	}
 	b, ok := l.workspaces.get(who.Workspace, now)
