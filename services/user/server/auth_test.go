@@ -63,6 +63,39 @@ func TestTheCookieIsSecureWhenATrustedProxySaysHTTPS(t *testing.T) {
 	}
 }
 
+func TestCookiesAreSecureForAnHTTPSOriginAndAtTheHostOfAnHTTPSAddress(t *testing.T) {
+	t.Parallel()
+	p := startProvider(t)
+	w := startWorld(t, p.using(), func(c *server.Config) { c.PublicURL = "https://notes.example.org/wiki" })
+	for _, c := range []struct {
+		host, origin string
+		secure       bool
+	}{
+		{"notes.example.org", "", true},
+		{"Notes.example.org:443", "", true},
+		{"other.example.org", "https://other.example.org", true},
+		{"notes.example.org:8080", "http://notes.example.org:8080", false},
+		{"192.0.2.1:8080", "http://192.0.2.1:8080", false},
+		{"localhost:8080", "", false},
+	} {
+		from := func(r *http.Request) {
+			r.Host = c.host
+			if r.Header.Del("Origin"); c.origin != "" {
+				r.Header.Set("Origin", c.origin)
+			}
+		}
+		b, owner := w.browser("default"), map[string]string{"email": ownerEmail("default"), "password": password}
+		for _, a := range []answer{
+			b.do(http.MethodPost, "/api/v1/auth/login", owner, from).Want(http.StatusOK),
+			b.do(http.MethodGet, "/api/v1/auth/oidc/start", nil, from).Want(http.StatusSeeOther),
+		} {
+			if got := a.Cookies()[0]; got.Secure != c.secure {
+				t.Errorf("%+v: %s is secure: %v", c, got.Name, got.Secure)
+			}
+		}
+	}
+}
+
 func TestWrongCredentialsAreAllTheSame(t *testing.T) {
 	t.Parallel()
 	w, acme := newWorkspace(t), newSlug()

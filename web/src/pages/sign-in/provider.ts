@@ -22,4 +22,7 @@ export const providerFailure = (code: unknown) => (typeof code === 'string' && c
 export const startAddress = (to: unknown) => base + '/api/v1/auth/oidc/start' + (typeof to === 'string' ? `?${new URLSearchParams({ to }).toString()}` : '')
 
 /** Keeps the code of a join link until the provider leads back. In an address, proxies would log it. */
-export const invitationCookie = (code: string) => `nw_invitation=${encodeURIComponent(code)}; path=${base}/api/v1/auth/oidc; max-age=600; samesite=lax`
+export function invitationCookie(code: string): string {
+  const secure = location.protocol === 'https:' ? '; secure' : ''
+  return `nw_invitation=${encodeURIComponent(code)}; path=${base}/api/v1/auth/oidc; max-age=600; samesite=lax${secure}`
+}

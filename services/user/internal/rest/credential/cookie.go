@@ -2,6 +2,8 @@ package credential
 
 import (
 	"net/http"
+	"net/url"
+	"strings"
 	"time"
 
 	"github.com/gin-gonic/gin"
@@ -23,7 +25,7 @@ func refreshCookie(c *gin.Context) string { return call.OnlyCookie(c, cookieName
 func (h *Handlers) setCookie(c *gin.Context, token string, lasts time.Duration) *string {
 	cookie := http.Cookie{
 		Name: cookieName, Value: token, Path: h.PublicPath() + CookiePath, HttpOnly: true, SameSite: http.SameSiteStrictMode,
-		Secure: httpserver.Scheme(c.Request, h.TrustedProxies) == "https",
+		Secure: h.isHTTPS(c.Request),
 		MaxAge: int(lasts / time.Second),
 	}
 	if cookie.MaxAge <= 0 {
@@ -31,4 +33,20 @@ func (h *Handlers) setCookie(c *gin.Context, token string, lasts time.Duration) 
 	}
 	header := cookie.String()
 	return &header
+}
+
+// isHTTPS reports whether the browser uses https, also behind a proxy that is not trusted. A false claim only
+// restricts the sender's own cookies.
+func (h *Handlers) isHTTPS(r *http.Request) bool {
+	if httpserver.Scheme(r, h.TrustedProxies) == "https" || strings.HasPrefix(r.Header.Get("Origin"), "https://") {
+		return true
+	}
+	public, err := url.Parse(h.PublicURL)
+	if err != nil || public.Scheme != "https" {
+		return false
+	}
+	// A proxy may add the default port to the host, or remove the port.
+	asked := url.URL{Host: strings.TrimSuffix(r.Host, ":443")}
+	samePort := asked.Port() == "" || asked.Port() == public.Port()
+	return samePort && strings.EqualFold(asked.Hostname(), public.Hostname())
 }

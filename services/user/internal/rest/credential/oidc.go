@@ -16,7 +16,6 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
 	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/telemetry"
@@ -187,7 +186,7 @@ func (h *Handlers) LogoutOidc(ctx context.Context, request userrest.LogoutOidcRe
 func (h *Handlers) keepCookie(c *gin.Context, name, path, value string) {
 	cookie := http.Cookie{
 		Name: name, Value: value, Path: h.PublicPath() + path, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: int(identity.AttemptLife.Seconds()),
-		Secure: httpserver.Scheme(c.Request, h.TrustedProxies) == "https",
+		Secure: h.isHTTPS(c.Request),
 	}
 	if value == "" {
 		cookie.MaxAge = -1
