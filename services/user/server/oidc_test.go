@@ -580,7 +580,8 @@ func TestGroupsFollowThoseAtTheProvider(t *testing.T) {
 	belongs(1, "staff", "design-team")
 	belongs(0, "staff")
 	belongs(1, "design-team")
-	belongs(1) // the claim is missing
+	belongs(0) // the claim is missing
+	belongs(1, "design-team")
 	belongs(0, []string{}...)
 	ann := w.browser("default").visit().mustSignIn(p)
 	owner.patch("/api/v1/groups/"+design.ID, map[string]any{"add": []string{ann.user.ID}}).Problem(http.StatusConflict, "group-managed")

@@ -37,12 +37,23 @@ type Account struct {
 	// Groups are the person's groups at the provider; nil if it does not name them. TooManyGroups may be why.
 	Groups        []string
 	TooManyGroups bool
+	// AllClaims means that no scope was dropped, and that the user info has answered.
+	AllClaims bool
 	// Session is the provider's id of its own session; may be empty.
 	Session string
 	// Refresh is empty if the provider issues no refresh token.
 	Refresh Secret
 	// Expires is when the ID token expires.
 	Expires time.Time
+}
+
+// KnownGroups returns the person's groups, or nil if they are unknown. Many providers leave the claim out for a
+// person without groups.
+func (a Account) KnownGroups() []string {
+	if a.Groups == nil && a.AllClaims && !a.TooManyGroups {
+		return []string{}
+	}
+	return a.Groups
 }
 
 // PersonName returns the account's name, or the first part of email if that is no name.

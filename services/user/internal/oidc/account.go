@@ -24,7 +24,13 @@ type claims struct {
 	HostedDomain string `json:"hd"`
 	// Elsewhere names the claims that the provider only refers to, as Entra does with more than 200 groups.
 	Elsewhere map[string]any `json:"_claim_names"`
+	// HasGroups is Entra's other way to say that there are too many.
+	HasGroups any `json:"hasgroups"`
+	// hasUserInfo means that the user info was added, or that the provider has none.
+	hasUserInfo bool
 }
+
+func (c claims) overage() bool { return c.Elsewhere["groups"] != nil || c.HasGroups != nil }
 
 // groups returns nil if the claim is missing.
 func (c claims) groups() []string {
@@ -86,7 +92,8 @@ func (c *Client) Finish(ctx context.Context, at identity.Provider, callback, cod
 		Session: said.Session, Refresh: identity.Secret(token.RefreshToken), Expires: id.Expiry,
 		Public:        p.google,
 		Private:       p.google && said.HostedDomain == "" && !slices.Contains([]string{"gmail.com", "googlemail.com"}, domain),
-		TooManyGroups: said.Groups == nil && said.Elsewhere["groups"] != nil,
+		TooManyGroups: said.Groups == nil && said.overage(),
+		AllClaims:     said.hasUserInfo && a.Fewer == 0,
 	}, nil
 }
 
@@ -129,6 +136,10 @@ func (c *claims) complete(ctx context.Context, p *provider, subject string, toke
 	if c.Groups == nil {
 		c.Groups = more.Groups
 	}
+	if more.overage() {
+		c.HasGroups = true
+	}
+	c.hasUserInfo = err == nil
 	c.Name, c.HostedDomain = cmp.Or(c.Name, more.Name), cmp.Or(c.HostedDomain, more.HostedDomain)
 	return nil
 }

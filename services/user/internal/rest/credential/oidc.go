@@ -82,7 +82,7 @@ func (h *Handlers) callback(c *gin.Context) string {
 	return h.PublicAddress(c) + callbackPath
 }
 
-// followProvider updates the person's groups, if the provider has named them. It waits for groups that many people
+// followProvider updates the person's groups, if they are known. It waits for groups that many people
 // join at the same moment, but not as long as the request may take: the next renewal tries again.
 func (h *Handlers) followProvider(ctx context.Context, signed session.SignedIn) {
 	if signed.Groups == nil {
