@@ -20,6 +20,9 @@ const MinLead = 3 * maxCacheAge / 2
 const (
 	maxCacheAge = 10 * time.Second // how long a loaded ring is used before it is loaded again
 	reloadPause = time.Second      // minimum time between two loads because of unknown ids
+	// rolloutTime is how long after its start a replica leaves plain keys as they are. In the rolling update that
+	// adds the first secret, the other replicas could not decrypt them.
+	rolloutTime = 10 * time.Minute
 )
 
 // Keyring is a replica's cached copy of the ring. From Start to Stop it maintains the keys.
@@ -29,6 +32,7 @@ type Keyring struct {
 	secrets Secrets
 	policy  Policy
 	now     func() time.Time
+	started time.Time
 	log     *slog.Logger
 	lost    sync.Map // ids of keys that cannot be decrypted, each logged once
 
@@ -40,7 +44,7 @@ type Keyring struct {
 
 // New returns a keyring that loads its keys at the first use.
 func New(db *pg.DB, secrets Secrets, policy Policy, now func() time.Time, log *slog.Logger) *Keyring {
-	k := &Keyring{db: db, secrets: secrets, policy: policy, now: now, log: log}
+	k := &Keyring{db: db, secrets: secrets, policy: policy, now: now, started: now(), log: log}
 	k.Work = background.New(k.run)
 	return k
 }

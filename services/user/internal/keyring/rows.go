@@ -2,6 +2,7 @@ package keyring
 
 import (
 	"context"
+	"crypto/ed25519"
 	"fmt"
 	"log/slog"
 	"time"
@@ -42,7 +43,8 @@ func (k *Keyring) read(tx *gorm.DB) (Ring, error) {
 			}
 			continue
 		}
-		if !current {
+		othersNeedIt := len(r.Seed) == ed25519.SeedSize && k.now().Sub(k.started) < rolloutTime
+		if !current && !othersNeedIt {
 			sealed, err := k.secrets.Seal(r.ID, key)
 			if err == nil {
 				err = tx.Model(&r).Where("seed = ?", r.Seed).Update("seed", sealed).Error

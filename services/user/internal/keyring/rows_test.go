@@ -54,10 +54,31 @@ func TestSigningKeysAreEncryptedAndTheirSecretCanBeReplaced(t *testing.T) {
 	}
 }
 
+// Replicas without the secret still run while the first one with it starts.
+func TestARollingUpdateThatAddsTheSecretKeepsOneKeyForAllReplicas(t *testing.T) {
+	t.Parallel()
+	db := pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations())
+	log := &servicetest.Log{}
+	before := signerWith(t, db, nil, log)
+	secrets, policy := keyring.Secrets{strings.Repeat("a", 32)}, keyring.Policy{MaxAge: time.Hour}
+	started := keyring.New(db.DB, secrets, policy, time.Now, slog.New(slog.DiscardHandler))
+	if err := started.Maintain(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if signerWith(t, db, nil, log).ID != before.ID {
+		t.Error("the earlier replica has lost its key")
+	}
+}
+
+// signerWith returns the key of a replica that has run for a quarter of an hour.
 func signerWith(t *testing.T, db *pgtest.World, secrets keyring.Secrets, log *servicetest.Log) keyring.Key {
 	t.Helper()
 	policy := keyring.Policy{MaxAge: time.Hour, Lead: time.Minute, Retention: time.Minute}
-	signer, err := keyring.New(db.DB, secrets, policy, time.Now, slog.New(slog.NewTextHandler(log, nil))).Signer(t.Context())
+	now := time.Now().Add(-15 * time.Minute)
+	clock := func() time.Time { return now }
+	keys := keyring.New(db.DB, secrets, policy, clock, slog.New(slog.NewTextHandler(log, nil)))
+	now = time.Now()
+	signer, err := keys.Signer(t.Context())
 	if err != nil || len(signer.Private) != ed25519.PrivateKeySize {
 		t.Fatalf("signer: %v", err)
 	}
