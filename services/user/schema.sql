@@ -370,7 +370,8 @@ CREATE TABLE public.identities (
     subject text NOT NULL,
     person_id uuid NOT NULL,
     link_hash bytea DEFAULT '\x'::bytea NOT NULL,
-    link_until timestamp with time zone DEFAULT '1970-01-01 00:00:00+00'::timestamp with time zone NOT NULL
+    link_until timestamp with time zone DEFAULT '1970-01-01 00:00:00+00'::timestamp with time zone NOT NULL,
+    confirmed_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
 ALTER TABLE ONLY public.identities FORCE ROW LEVEL SECURITY;

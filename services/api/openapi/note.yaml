@@ -1380,7 +1380,7 @@ components:
         url: { type: string, maxLength: 2000 }
         format: { type: string, enum: [json, slack, mattermost, teams] }
         events: { type: array, minItems: 1, items: { type: string }, description: "Some of note.created, note.changed, note.commented, note.moved and note.trashed." }
-        noteId: { type: string, description: Only this note and those below it. }
+        noteId: { type: string, description: Only this note and those below it. Required unless the format is json. }
     Webhook:
       type: object
       required: [id, url, format, events, failing, switchedOff, createdAt]

@@ -1159,6 +1159,9 @@ components:
       properties:
         items: { type: array, items: { $ref: "#/components/schemas/App" } }
         url: { type: string, description: The address to give to an assistant. }
+        paused:
+          type: boolean
+          description: One's apps, API tokens and webhooks are paused until one signs in with the identity provider.
         forbidden: { type: boolean, description: The workspace has chosen to allow no apps. }
     AppRule:
       type: object

@@ -126,8 +126,9 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		Reserve: cfg.Reserve, Installation: cfg.installation(),
 	}
 	s.listen(db)
-	s.work(db, contents)
-	s.serve(db, contents, rpc.NewDirectory(userv1connect.NewDirectoryServiceClient(client, cfg.User.URL, options...)), callers)
+	users := rpc.NewDirectory(userv1connect.NewDirectoryServiceClient(client, cfg.User.URL, options...))
+	s.work(db, contents, users)
+	s.serve(db, contents, users, callers)
 	return s, nil
 }
 
@@ -156,7 +157,7 @@ func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
 }
 
 // work connects the jobs with what runs them.
-func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
+func (s *Server) work(db *postgres.DB, contents *storage.Storage, users rpc.Directory) {
 	s.jobs = job.NewRunner(s.db, s.tel)
 	s.jobs.PollInterval = s.cfg.JobPollInterval
 	s.jobs.Hold = backup.Holds
@@ -179,7 +180,10 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	job.Handle(s.jobs, job.Long, old.DeleteOld)
 	job.Handle(s.jobs, job.Long, contents.Move)
 	job.Handle(s.jobs, job.Short, contents.DeleteObjects)
-	sender := webhook.Sender{Webhooks: s.webhooks(db), Client: s.outbound, Tracer: s.tel.Tracer(), Log: s.tel.Log, PublicURL: strings.TrimSuffix(s.cfg.PublicURL, "/")}
+	sender := webhook.Sender{
+		Webhooks: s.webhooks(db), Users: users, Client: s.outbound, Tracer: s.tel.Tracer(), Log: s.tel.Log,
+		PublicURL: strings.TrimSuffix(s.cfg.PublicURL, "/"),
+	}
 	if !s.cfg.WebhooksPaused {
 		job.Handle(s.jobs, job.Short, sender.Send)
 	}

@@ -160,7 +160,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 
 	visits := link.NewVisits(s.db, s.tel.Log.With(telemetry.Component("links")))
 	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
-	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
+	tokens := apitoken.Tokens{DB: s.db, Signer: signer, Sessions: sessions}
 
 	state := transfer.State{
 		Freeze: freeze.Switch{DB: s.db.DB, Outbox: s.db.Outbox, Inboxes: []*inbox.Inbox{audited, reminded, added}}, Keys: s.db.Secrets, Tables: archive.Moved(),

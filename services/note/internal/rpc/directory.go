@@ -13,7 +13,7 @@ import (
 	"noteworks.dev/services/note/internal/note"
 )
 
-// Directory implements share.Users and tree.Links with calls to the user service.
+// Directory implements share.Users, webhook.Users and tree.Links with calls to the user service.
 type Directory struct {
 	client userv1connect.DirectoryServiceClient
 }
@@ -45,6 +45,19 @@ func (d Directory) Person(ctx context.Context, workspace note.WorkspaceID, id no
 	return directory.Person{
 		WorkspaceID: workspace, ID: id, Name: p.GetName(), NameVersion: p.GetVersion(), Active: p.GetActive(), ActiveVersion: p.GetVersion(), Guest: p.GetGuest(),
 	}, nil
+}
+
+// Paused implements webhook.Users. A person who no longer exists is paused.
+func (d Directory) Paused(ctx context.Context, workspace note.WorkspaceID, id note.PersonID) (bool, error) {
+	req := &userv1.GetPersonRequest{WorkspaceId: string(workspace), UserId: string(id)}
+	res, err := d.client.GetPerson(ctx, connect.NewRequest(req))
+	if err == nil {
+		return res.Msg.GetPaused(), nil
+	}
+	if errs.KindOf(err) == errs.KindNotFound {
+		return true, nil
+	}
+	return false, err
 }
 
 // Publishers implements tree.Links.

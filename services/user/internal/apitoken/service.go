@@ -26,8 +26,9 @@ type Signer interface {
 
 // Tokens has the use cases for API tokens.
 type Tokens struct {
-	DB     *postgres.DB
-	Signer Signer
+	DB       *postgres.DB
+	Signer   Signer
+	Sessions *session.Sessions
 }
 
 // Create returns a new token of the actor and its secret, which is not stored.
@@ -132,6 +133,9 @@ func (s Tokens) Exchange(ctx context.Context, in tenant.ID, text, from string) (
 	})
 	if err != nil {
 		return session.Access{}, 0, err
+	}
+	if paused, err := s.Sessions.Paused(ctx, in, p.ID); err != nil || paused {
+		return session.Access{}, 0, cmp.Or[error](err, ErrPaused)
 	}
 	access, err = s.Signer.SignToken(ctx, p, t)
 	return access, t.ExpiresAt.Sub(now), err

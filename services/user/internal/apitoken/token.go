@@ -63,6 +63,9 @@ var (
 	// ErrInvalid means that the token is wrong or revoked.
 	ErrInvalid = errs.Unauthenticated("invalid-token", "The API token is wrong or was revoked.")
 	ErrExpired = errs.Unauthenticated("token-expired", "The API token has expired. Create a new one in the settings.")
+	// ErrPaused is no 401, because an app would then discard its tokens.
+	ErrPaused = errs.Forbidden("token-paused", "This token is paused, because you have not signed in with your "+
+		"identity provider for 90 days. Sign in to Noteworks with it, and the token works again.")
 )
 
 // CreateParams is the unchecked input for a new token.

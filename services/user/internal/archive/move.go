@@ -25,6 +25,10 @@ func Moved() []pgcopy.Table {
 			Name: "factors", Columns: []string{"id", "secret"}, Where: "secret is not null", Order: "id",
 			Encrypted: "secret",
 		}.Updating("id"),
+		pgcopy.Table{
+			Name: "identities", Columns: []string{"issuer", "subject", "confirmed_at"}, Where: "link_hash = ''",
+			Order: "issuer, subject",
+		}.Updating("issuer", "subject"),
 		pgcopy.Table{Name: "sessions", Order: "id", Encrypted: "provider_token"}.Whole(),
 		pgcopy.Table{
 			Name: "api_tokens", Where: "id in (select token_id from connected_apps where own(workspace_id))",

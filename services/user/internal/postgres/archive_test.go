@@ -56,6 +56,7 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	from, to := w.apply(t, "from"), w.apply(t, "to")
 	w.db.Exec(t, `insert into identities (workspace_id, issuer, subject, person_id, link_hash)
 		select workspace_id, 'https://login.example.org', s, id, h::bytea from people, (values ('1', ''), ('waits', 'x')) v (s, h) where workspace_id = $1`, from)
+	w.db.Exec(t, "update identities set confirmed_at = now() - interval '100 days' where workspace_id = $1", from)
 	part, nothing := archive.Part{DB: w.data, Workspaces: w.workspaces}, func() error { return nil }
 	dump := func(id string) *entries {
 		all := &entries{}
@@ -75,6 +76,10 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	}
 	if n := w.db.Count(t, "select count(*) from identities where workspace_id = $1", to); n != 1 {
 		t.Errorf("%d accounts were restored", n)
+	}
+	const fresh = "select count(*) from identities where workspace_id = $1 and confirmed_at > now() - interval '1 day'"
+	if w.db.Count(t, fresh, to) != 1 {
+		t.Error("the days until tokens pause do not begin anew")
 	}
 	if w.db.Count(t, "select count(*) from outbox where type = 'user.v1.UserDeleted' and workspace_id = $1", to) != 1 {
 		t.Error("nobody is told that the first owner is gone")

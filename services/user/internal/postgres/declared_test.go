@@ -29,6 +29,10 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 				replaced`,
 			"app_secrets": "hash token_id expires_at",
 		}},
+		// After a restore, the days until tokens pause begin anew.
+		{Is: pgtest.Moved, Why: "when the identity provider last confirmed each account", Columns: columns{
+			"identities": "confirmed_at",
+		}},
 		{Is: pgtest.Moved, Why: "the token for SCIM", Columns: columns{"workspaces": "scim_hash scim_since"}},
 		// They would come twice.
 		{Is: pgtest.Moved, Why: "waiting e-mails", Columns: columns{"mail": "id body created_at"}, Jobs: "send-mail"},

@@ -39,7 +39,8 @@ func Mount(
 	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people account.Accounts, groups group.Groups, links link.Links, tel *telemetry.Telemetry,
 ) {
 	s.Mount(workspacev1connect.NewWorkspaceServiceHandler(&workspaceService{workspaces: workspaces, sessions: sessions, tel: tel}, s.Options()...))
-	s.Mount(userv1connect.NewDirectoryServiceHandler(&directoryService{people: people, groups: groups, links: links}, s.Options()...))
+	directory := &directoryService{people: people, sessions: sessions, groups: groups, links: links}
+	s.Mount(userv1connect.NewDirectoryServiceHandler(directory, s.Options()...))
 	s.Allow(Operator,
 		workspacev1connect.WorkspaceServiceApplyWorkspaceProcedure,
 		workspacev1connect.WorkspaceServiceGetWorkspaceProcedure,
@@ -212,9 +213,10 @@ func stamp(t time.Time) *timestamppb.Timestamp {
 }
 
 type directoryService struct {
-	people account.Accounts
-	groups group.Groups
-	links  link.Links
+	sessions *session.Sessions
+	people   account.Accounts
+	groups   group.Groups
+	links    link.Links
 }
 
 func (s *directoryService) FindPersonByEmail(
@@ -237,7 +239,13 @@ func (s *directoryService) GetPerson(
 	if !canonical(req.Msg.GetUserId()) {
 		return nil, person.ErrNotFound
 	}
-	return personOf(s.people.Get(ctx, in, person.ID(req.Msg.GetUserId())))
+	id := person.ID(req.Msg.GetUserId())
+	res, err := personOf(s.people.Get(ctx, in, id))
+	if err != nil {
+		return nil, err
+	}
+	res.Msg.Paused, err = s.sessions.Paused(ctx, in, id)
+	return res, err
 }
 
 func personOf(p person.Person, err error) (*connect.Response[userv1.Person], error) {

@@ -91,7 +91,7 @@ func (s *Sessions) FinishAtProvider(
 	if errors.Is(err, person.ErrEmailTaken) { // they joined at the same time
 		signed, err = s.enter(ctx, in, from, account, request, methods.Password)
 	}
-	signed.Groups = account.Groups
+	signed.Groups = account.KnownGroups()
 	return signed, err
 }
 
@@ -129,6 +129,7 @@ func (s *Sessions) offerLink(ctx context.Context, p person.Person, id identity.I
 	code := onetime.New()
 	waiting := account{
 		WorkspaceID: p.Workspace, Issuer: id.Issuer, Subject: id.Subject, PersonID: p.ID, LinkHash: code.Hash(), LinkUntil: s.DB.Now().Add(identity.AttemptLife),
+		ConfirmedAt: s.DB.Now(),
 	}
 	if err := s.DB.In(ctx, p.Workspace, waiting.save); err != nil {
 		return err
@@ -226,6 +227,9 @@ func (s *Sessions) confirm(ctx context.Context, on Session, ask bool) (groups []
 	}
 	if err == nil && !continues {
 		return nil, ErrEnded
+	}
+	if err == nil && answer == nil {
+		err = s.DB.In(ctx, on.Workspace, func(tx *gorm.DB) error { return s.markConfirmed(tx, on.Grant.ID) })
 	}
 	return groups, err
 }

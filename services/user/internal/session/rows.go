@@ -107,10 +107,13 @@ func (s *Sessions) add(tx *gorm.DB, on Session) ([]change.Event, error) {
 		return events, err
 	}
 	if linked, err := linkedTo(tx, on.Grant.ID); err == nil && linked.ID == on.Person {
-		return events, nil
+		return events, s.markConfirmed(tx, on.Grant.ID)
 	}
-	return append(events, change.AccountLinked{Person: on.Person}),
-		account{WorkspaceID: on.Workspace, Issuer: r.Issuer, Subject: r.Subject, PersonID: on.Person, LinkHash: []byte{}}.save(tx)
+	linked := account{
+		WorkspaceID: on.Workspace, Issuer: r.Issuer, Subject: r.Subject, PersonID: on.Person, LinkHash: []byte{},
+		ConfirmedAt: on.CreatedAt,
+	}
+	return append(events, change.AccountLinked{Person: on.Person}), linked.save(tx)
 }
 
 // account is a person's account at an identity provider. With a LinkHash, it waits until the person
@@ -121,6 +124,7 @@ type account struct {
 	PersonID        person.ID
 	LinkHash        []byte
 	LinkUntil       time.Time
+	ConfirmedAt     time.Time
 }
 
 // TableName implements gorm's interface.

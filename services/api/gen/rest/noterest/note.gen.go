@@ -1134,7 +1134,7 @@ type WebhookDraft struct {
 	Events []string           `json:"events"`
 	Format WebhookDraftFormat `json:"format"`
 
-	// NoteId Only this note and those below it.
+	// NoteId Only this note and those below it. Required unless the format is json.
 	NoteId *string `json:"noteId,omitempty"`
 	Url    string  `json:"url"`
 }

@@ -391,6 +391,9 @@ type AppList struct {
 	Forbidden bool  `json:"forbidden"`
 	Items     []App `json:"items"`
 
+	// Paused One's apps, API tokens and webhooks are paused until one signs in with the identity provider.
+	Paused *bool `json:"paused,omitempty"`
+
 	// Url The address to give to an assistant.
 	Url string `json:"url"`
 }

@@ -128,12 +128,14 @@ func (x *GetPersonRequest) GetUserId() string {
 }
 
 type Person struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	UserId        string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Active        bool                   `protobuf:"varint,3,opt,name=active,proto3" json:"active,omitempty"`
-	Version       int32                  `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
-	Guest         bool                   `protobuf:"varint,5,opt,name=guest,proto3" json:"guest,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	UserId  string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	Name    string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Active  bool                   `protobuf:"varint,3,opt,name=active,proto3" json:"active,omitempty"`
+	Version int32                  `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	Guest   bool                   `protobuf:"varint,5,opt,name=guest,proto3" json:"guest,omitempty"`
+	// Their webhooks must send nothing until they sign in with the identity provider again. Only GetPerson sets it.
+	Paused        bool `protobuf:"varint,6,opt,name=paused,proto3" json:"paused,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -199,6 +201,13 @@ func (x *Person) GetVersion() int32 {
 func (x *Person) GetGuest() bool {
 	if x != nil {
 		return x.Guest
+	}
+	return false
+}
+
+func (x *Person) GetPaused() bool {
+	if x != nil {
+		return x.Paused
 	}
 	return false
 }
@@ -499,13 +508,14 @@ const file_user_v1_directory_proto_rawDesc = "" +
 	"\x05email\x18\x02 \x01(\tR\x05email\"N\n" +
 	"\x10GetPersonRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
-	"\auser_id\x18\x02 \x01(\tR\x06userId\"}\n" +
+	"\auser_id\x18\x02 \x01(\tR\x06userId\"\x95\x01\n" +
 	"\x06Person\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
 	"\x06active\x18\x03 \x01(\bR\x06active\x12\x18\n" +
 	"\aversion\x18\x04 \x01(\x05R\aversion\x12\x14\n" +
-	"\x05guest\x18\x05 \x01(\bR\x05guest\"O\n" +
+	"\x05guest\x18\x05 \x01(\bR\x05guest\x12\x16\n" +
+	"\x06paused\x18\x06 \x01(\bR\x06paused\"O\n" +
 	"\x0fGetGroupRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x19\n" +
 	"\bgroup_id\x18\x02 \x01(\tR\agroupId\"o\n" +

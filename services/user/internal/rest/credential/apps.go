@@ -58,8 +58,13 @@ func (h *Handlers) ListApps(ctx context.Context, _ userrest.ListAppsRequestObjec
 	if refusal != nil && errs.KindOf(refusal) != errs.KindForbidden {
 		return nil, refusal
 	}
+	paused, err := h.Sessions.Paused(ctx, me.Workspace, me.ID)
+	if err != nil {
+		return nil, err
+	}
 	all, err := h.OAuth.Apps.List(ctx, me)
 	answer := userrest.ListApps200JSONResponse{Items: []userrest.App{}, Url: string(h.issuer(c)) + "/mcp", Forbidden: errors.Is(refusal, apitoken.ErrAppsForbidden)}
+	answer.Paused = call.UnlessZero(paused)
 	for _, one := range all {
 		t := tokenOf(one)
 		answer.Items = append(answer.Items, userrest.App{

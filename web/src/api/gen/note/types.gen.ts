@@ -414,7 +414,7 @@ export type WebhookDraft = {
      */
     events: Array<string>;
     /**
-     * Only this note and those below it.
+     * Only this note and those below it. Required unless the format is json.
      */
     noteId?: string;
 };

@@ -343,6 +343,10 @@ export type AppList = {
      */
     url: string;
     /**
+     * One's apps, API tokens and webhooks are paused until one signs in with the identity provider.
+     */
+    paused?: boolean;
+    /**
      * The workspace has chosen to allow no apps.
      */
     forbidden: boolean;
