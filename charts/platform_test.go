@@ -128,6 +128,46 @@ func TestLoadedImagesAreNeverPulledAndTheOthersAre(t *testing.T) {
 	}
 }
 
+func TestNoChartPullsOurImagesFromDockerHub(t *testing.T) {
+	t.Parallel()
+	const sub = Umbrella + "/charts/"
+	for _, chart := range []string{Umbrella, Operator, sub + "user", sub + "nats"} {
+		for _, set := range []string{"", "global.imagePullPolicy=Always,global.imageRegistry=docker.io"} {
+			for _, w := range workloads(rendered(t, install{chart: chart, values: parsed(t, set), offline: true})) {
+				for _, c := range w.containers() {
+					if strings.Contains(c.Image, "noteworks/") != (c.ImagePullPolicy == corev1.PullNever) {
+						t.Errorf("%s with %q: %s has the policy %s", w, set, c.Image, c.ImagePullPolicy)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestYourOwnDatabasesGetKeysForEncryptionToo(t *testing.T) {
+	t.Parallel()
+	const own = "postgres.enabled=false,user.database.existingSecret=u,note.database.existingSecret=n," +
+		"note.webhooks.enabled=true"
+	for _, offline := range []bool{false, true} {
+		r := rendered(t, install{values: parsed(t, own), offline: offline})
+		var used, created string
+		for file, text := range r.files {
+			if strings.HasSuffix(file, "/secrets.yaml") {
+				created += text
+			} else {
+				used += text
+			}
+		}
+		for setting, secret := range map[string]string{
+			"SIGNING_KEYS_SECRET_FILE": "-user-signing-keys", "WEBHOOKS_SECRET_FILE": "-note-webhooks",
+		} {
+			if !strings.Contains(used, setting) || !strings.Contains(created, secret) {
+				t.Errorf("without a cluster: %v; %s or its Secret is missing", offline, setting)
+			}
+		}
+	}
+}
+
 func TestAJobUsesTheBackupVolumeUntilItIsBound(t *testing.T) {
 	t.Parallel()
 	in := install{chart: Operator, values: parsed(t, "backup.volume.size=1Gi")}

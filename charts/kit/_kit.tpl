@@ -153,16 +153,28 @@ kit.foreignImage is for all others, and uses global.imageMirror in place of thei
 {{- end -}}
 {{- end -}}
 
+{{/* "true" if a node would look for this chart's image in docker.io/noteworks, which is not ours. */}}
+{{- define "kit.lacksRegistry" -}}
+{{- if contains "noteworks/" .Values.image.repository -}}
+{{- if regexMatch "^(([a-z0-9-]+\\.)?docker\\.io/)?noteworks/" (include "kit.image" .) }}true{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* An image of ours without a registry is never pulled, whatever the values say. */}}
 {{- define "kit.imagePullPolicy" -}}
+{{- ternary "Never" (include "kit.chosenPullPolicy" .) (eq (include "kit.lacksRegistry" .) "true") -}}
+{{- end -}}
+
+{{- define "kit.chosenPullPolicy" -}}
 {{- $global := .Values.global | default dict -}}
 {{- $loaded := and (get $global "loadedImages") (hasPrefix "noteworks/" .Values.image.repository) -}}
 {{- .Values.image.pullPolicy | default (and $loaded "Never") | default $global.imagePullPolicy | default "IfNotPresent" -}}
 {{- end -}}
 
-{{/* A warning if a node would look for this chart's image at its default registry, otherwise "". */}}
+{{/* A warning if the values expect a pull that cannot happen, otherwise "". */}}
 {{- define "kit.registryWarning" -}}
-{{- if and (hasPrefix "noteworks/" (include "kit.image" .)) (ne (include "kit.imagePullPolicy" .) "Never") -}}
-The image {{ include "kit.image" . }} names no registry, and docker.io/noteworks does not belong to this project.
+{{- if and (include "kit.lacksRegistry" .) (ne (include "kit.chosenPullPolicy" .) "Never") -}}
+The image {{ include "kit.image" . }} is never pulled, because docker.io/noteworks does not belong to this project.
 Set global.imageRegistry to where you have pushed the images (make images PUSH=…), or set
 global.loadedImages=true if you have loaded them into the nodes (make images-load).
 {{- end -}}

@@ -37,7 +37,7 @@ spec:
           automountServiceAccountToken: false
           containers:
           - image: noteworks/operator:0.9.0
-            imagePullPolicy: IfNotPresent
+            imagePullPolicy: Never
             name: backup
             resources:
               limits:
@@ -230,7 +230,7 @@ spec:
         - name: WORKERS
           value: "8"
         image: noteworks/operator:0.9.0
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
           httpGet:

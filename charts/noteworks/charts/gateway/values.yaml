@@ -28,7 +28,7 @@ fullnameOverride: ""
 nameOverride: ""
 
 image:
-  # Default: global.imageRegistry, or the container runtime's default.
+  # Default: global.imageRegistry, and without one the image is never pulled.
   registry: ""
   repository: noteworks/gateway
   # Default: global.imageTag, or the chart's appVersion.

@@ -28,7 +28,7 @@ fullnameOverride: ""
 nameOverride: ""
 
 image:
-  # Default: global.imageRegistry, or the container runtime's default.
+  # Default: global.imageRegistry, and without one the image is never pulled.
   registry: ""
   repository: noteworks/note
   # Default: global.imageTag, or the chart's appVersion.
@@ -88,8 +88,7 @@ webhooks:
   # Private networks that webhooks may reach at any port, such as 10.1.2.0/24.
   privateNetworks: []
   # Your own Secret, whose key "secret" has 32 characters or more that encrypt addresses and secrets in
-  # the database. Default: <release>-note-webhooks, which the chart creates once and keeps; with your own
-  # database.existingSecret, none, and they are stored unencrypted.
+  # the database. Default: <release>-note-webhooks, which the chart creates once and keeps.
   existingSecret: ""
 
 # The internal port accepts only tokens that Kubernetes issued for this audience and one of these

@@ -29,7 +29,7 @@ fullnameOverride: ""
 nameOverride: ""
 
 image:
-  # Default: global.imageRegistry, or the container runtime's default.
+  # Default: global.imageRegistry, and without one the image is never pulled.
   registry: ""
   repository: noteworks/user
   # Default: global.imageTag, or the chart's appVersion.
@@ -76,8 +76,8 @@ database:
 
 # Encrypts the keys that sign access tokens, in the database.
 signingKeys:
-  # Your own Secret. Default: <release>-user-signing-keys, which the chart creates once and keeps; with
-  # your own database.existingSecret, none, and the keys are stored unencrypted.
+  # Your own Secret. Default: <release>-user-signing-keys, which the chart creates once and keeps.
+  # Save it with the database's backups.
   existingSecret: ""
   # Its key with 32 characters or more. To replace them, put the new ones and a comma before the old ones,
   # upgrade, and remove the old ones a day later.

@@ -47,7 +47,7 @@ database may outlive the cluster, and with it a Secret that nobody knew to keep.
 {{- $webhooks := .Values.webhooks | default dict -}}
 {{- if get $webhooks "existingSecret" -}}
 {{- $webhooks.existingSecret -}}
-{{- else if and $webhooks.enabled (not .Values.database.existingSecret) -}}
+{{- else if $webhooks.enabled -}}
 {{- include "kit.fullname" . }}-webhooks
 {{- end -}}
 {{- end -}}

@@ -15,9 +15,7 @@ RPC_SERVICE_ACCOUNTS: {{ include "user.callers" . | quote }}
 RPC_TOKEN_AUDIENCE: {{ .Values.rpc.audience | quote }}
 NOTE_RPC_URL: {{ .Values.note.rpcUrl | default (printf "http://%s:8082" (include "kit.peer" (list . "note"))) | quote }}
 NOTE_RPC_TOKEN_FILE: /var/run/noteworks/rpc/token
-{{- if include "user.signingKeysSecret" . }}
 SIGNING_KEYS_SECRET_FILE: /var/run/noteworks/signing-keys/secret
-{{- end }}
 {{- with .Values.smtp }}
 {{- if .host }}
 SMTP_HOST: {{ .host | quote }}
@@ -52,7 +50,6 @@ SHUTDOWN_GRACE: {{ printf "%ds" (int .Values.drain.graceSeconds) }}
 PASSWORD_SIGN_IN: {{ .Values.signIn.password | quote }}
 {{- if $oidc.issuer }}
 {{- if not (and $oidc.clientId $oidc.existingSecret) }}{{ fail "signIn.oidc.issuer needs signIn.oidc.clientId, and signIn.oidc.existingSecret with the client's secret" }}{{ end }}
-{{- if not (include "user.signingKeysSecret" .) }}{{ fail "signIn.oidc.issuer needs signingKeys.existingSecret, which encrypts what the identity provider entrusts to the service" }}{{ end }}
 OIDC_ISSUER: {{ $oidc.issuer | quote }}
 OIDC_CLIENT_ID: {{ $oidc.clientId | quote }}
 OIDC_CLIENT_SECRET_FILE: /var/run/noteworks/oidc/secret
@@ -82,14 +79,9 @@ note={{ .Values.rpc.callers.note | default (printf "%s/%s" .Release.Namespace (i
 {{- .Values.nats.existingSecret | default (printf "%s-user" (include "kit.peer" (list . "nats"))) -}}
 {{- end -}}
 
-{{/* The Secret that encrypts the signing keys, or "". If the database's Secret is your own, so is this
-one: the database may outlive the cluster, and with it a Secret that nobody knew to keep. */}}
+{{/* The Secret that encrypts the signing keys. */}}
 {{- define "user.signingKeysSecret" -}}
-{{- if .Values.signingKeys.existingSecret -}}
-{{- .Values.signingKeys.existingSecret -}}
-{{- else if not .Values.database.existingSecret -}}
-{{- include "kit.fullname" . }}-signing-keys
-{{- end -}}
+{{- .Values.signingKeys.existingSecret | default (printf "%s-signing-keys" (include "kit.fullname" .)) -}}
 {{- end -}}
 
 {{/* user.ownerSecret (list $ $workspace): the Secret with the first owner's password. */}}

@@ -91,9 +91,7 @@ spec:
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
             {{- include "kit.natsMounts" . | trim | nindent 12 }}
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
-            {{- if include "user.signingKeysSecret" . }}
             - {name: signing-keys, mountPath: /var/run/noteworks/signing-keys, readOnly: true}
-            {{- end }}
             {{- if and .Values.smtp.host .Values.smtp.existingSecret }}
             - {name: smtp, mountPath: /var/run/noteworks/smtp, readOnly: true}
             {{- end }}
@@ -108,14 +106,12 @@ spec:
         {{- include "kit.natsVolumes" (list (include "user.natsSecret" .) .Values.nats) | trim | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.note.audience) | nindent 8 }}
         {{- include "kit.clusterVolume" . | nindent 8 }}
-        {{- with include "user.signingKeysSecret" . }}
         - name: signing-keys
           secret:
-            secretName: {{ . }}
+            secretName: {{ include "user.signingKeysSecret" . }}
             defaultMode: 0440
             items:
               - {key: {{ ternary $.Values.signingKeys.key "secret" (ne "" $.Values.signingKeys.existingSecret) }}, path: secret}
-        {{- end }}
         {{- if and .Values.smtp.host .Values.smtp.existingSecret }}
         - name: smtp
           secret:

@@ -13,7 +13,7 @@
 {{- end }}
 {{- end }}
 {{- $name := include "user.signingKeysSecret" . }}
-{{- if and $name (not .Values.signingKeys.existingSecret) }}
+{{- if not .Values.signingKeys.existingSecret }}
 - name: {{ $name }}
   labels: {{ $labels }}
   annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
