@@ -86,6 +86,14 @@ func (p *person) subscribes(changes map[string]any) *receiver {
 	return r
 }
 
+// hasOldChat gives the person a webhook for all notes in a chat's format, as earlier releases created them.
+func (p *person) hasOldChat(format string) *receiver {
+	p.t.Helper()
+	r := p.subscribes(nil)
+	p.w.db.Exec(p.t, "update webhooks set format = $1 where id = $2", format, r.Id)
+	return r
+}
+
 // awaits returns all requests as soon as there are n.
 func (r *receiver) awaits(n int) (got []received) {
 	r.of.t.Helper()
@@ -249,6 +257,36 @@ func TestAccessIsCheckedWhenADeliveryIsSent(t *testing.T) {
 	}
 }
 
+func TestThePausedWebhooksOfAPersonSendNothingUntilTheyResume(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, reachingLoopback)
+	ann := w.person("Ann")
+	r := ann.subscribes(nil)
+	pause := func(paused bool) {
+		w.user.mu.Lock()
+		defer w.user.mu.Unlock()
+		w.user.people[w.workspace+ann.id] = &userv1.Person{UserId: ann.id, Active: true, Paused: paused}
+	}
+	pause(true)
+	ann.writes("Layoffs", "")
+	servicetest.Eventually(t, "the question about Ann", func() bool { return w.user.timesAsked() > 0 })
+	w.db.Await(t, "select count(*) from webhook_deliveries", 0)
+	pause(false)
+	ann.writes("Party", "")
+	r.requireHeard("note.created Party")
+}
+
+func TestANewWebhookForAChatNeedsATree(t *testing.T) {
+	t.Parallel()
+	ann := startWorld(t, reachingLoopback).person("Ann")
+	for _, format := range []string{"slack", "mattermost", "teams"} {
+		draft := map[string]any{"url": "http://127.0.0.1:18299", "format": format, "events": []string{"note.created"}}
+		ann.do(http.MethodPost, webhooksAt, draft).Problem(http.StatusBadRequest, "invalid-webhook")
+		draft["noteId"] = ""
+		ann.do(http.MethodPost, webhooksAt, draft).Want(http.StatusNotFound)
+	}
+}
+
 func TestASlowReceiverDelaysNobodyElse(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, reachingLoopback)
@@ -297,14 +335,18 @@ func TestInAChatATitleStaysText(t *testing.T) {
 	w := startWorld(t, reachingLoopback)
 	ann := w.person("Ann")
 	const title = "<!channel> @all [x](y) *b*"
+	top := ann.writes("Team", "")
+	in := func(format string) *receiver {
+		return ann.subscribes(map[string]any{"format": format, "noteId": top.Id})
+	}
 	want := map[*receiver][]string{
-		ann.subscribes(map[string]any{"format": "slack"}): {
+		in("slack"): {
 			`"text":"Ann created &lt;!channel&gt; @all [x](y) *b*"`, `"mrkdwn":false`, `{"text":"` + title + `","type":"link"`,
 		},
-		ann.subscribes(map[string]any{"format": "mattermost"}): {`"Ann created [\\<\\!channel\\> \\@` + "\u200b" + `all \\[x\\]\\(y\\) \\*b\\*](http://`},
-		ann.subscribes(map[string]any{"format": "teams"}):      {`{"text":"` + title + `","type":"TextRun"`, `"Action.OpenUrl"`},
+		in("mattermost"): {`"Ann created [\\<\\!channel\\> \\@` + "\u200b" + `all \\[x\\]\\(y\\) \\*b\\*](http://`},
+		in("teams"):      {`{"text":"` + title + `","type":"TextRun"`, `"Action.OpenUrl"`},
 	}
-	ann.writes(title, "")
+	ann.writesBelow(top, title, "")
 	for r, parts := range want {
 		body := strings.NewReplacer(`\u003c`, "<", `\u003e`, ">", `\u0026`, "&").Replace(string(r.awaits(1)[0].body))
 		for _, part := range parts {

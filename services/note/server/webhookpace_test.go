@@ -102,7 +102,7 @@ func TestAChatGetsOneSummaryForABurstAndAMessageASecond(t *testing.T) {
 	ann, bob := w.person("Ann"), w.person("Bob")
 	his := bob.writes("His", "")
 	bob.shares(his.Id, ann, "viewer")
-	chat := ann.subscribes(map[string]any{"format": "slack"})
+	chat := ann.hasOldChat("slack")
 	w.db.Exec(t, "update webhooks set paused_until = $1", w.clock.Now().Add(time.Hour)) // however slow this machine is
 	top := ann.writes("Handbook", "")
 	for range 59 {
@@ -131,7 +131,7 @@ func TestASummaryCountsOnlyWhatThePersonSees(t *testing.T) {
 	secret, open := ann.writes("Secret", ""), ann.writes("Open", "")
 	ann.shares(secret.Id, bob, "viewer")
 	ann.shares(open.Id, bob, "viewer")
-	chat := bob.subscribes(map[string]any{"format": "slack"})
+	chat := bob.hasOldChat("slack")
 	w.db.Exec(t, "update webhooks set paused_until = $1", w.clock.Now().Add(time.Hour))
 	ann.writesBelow(secret, "Layoffs", "")
 	for range 5 {
@@ -149,7 +149,7 @@ func TestASummaryWaitsForTheEndOfItsBurst(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, reachingLoopback)
 	ann := w.person("Ann")
-	chat := ann.subscribes(map[string]any{"format": "mattermost"})
+	chat := ann.hasOldChat("mattermost")
 	w.db.Exec(t, "update webhooks set paused_until = $1", w.clock.Now().Add(2*time.Minute))
 	for range 6 {
 		ann.writes("Page", "")

@@ -46,9 +46,16 @@ func (Send) Kind() string { return "send-webhook" }
 // Queue implements job.Job.
 func (Send) Queue() string { return "webhooks" }
 
+// Users is the user service.
+type Users interface {
+	// Paused reports whether a person's webhooks must send nothing until they sign in again.
+	Paused(ctx context.Context, in note.WorkspaceID, id note.PersonID) (bool, error)
+}
+
 // Sender runs the job.
 type Sender struct {
 	Webhooks
+	Users  Users
 	Client *http.Client
 	Tracer trace.Tracer
 	Log    *slog.Logger
@@ -62,6 +69,7 @@ type due struct {
 	id, hook, format, origin, traceparent string
 	target                                []byte // encrypted
 	attempts                              int
+	person                                note.PersonID
 	// at is the earliest time to send it.
 	at time.Time
 	// allowed means that the person is active and sees the note, which is still in the webhook's subtree.
@@ -80,6 +88,13 @@ func (s Sender) Send(ctx context.Context, in note.WorkspaceID, j Send) error {
 			return more, err
 		}
 		first := &all[0]
+		paused, err := s.Users.Paused(ctx, in, first.person)
+		if err != nil {
+			return false, err
+		}
+		if paused {
+			return true, s.DB.In(ctx, in, func(tx *gorm.DB) error { return rowsOf(tx, all).Delete(nil).Error })
+		}
 		if first.Data.WorkspaceID = in; len(all) > 1 {
 			first.summary = summaryOf(all)
 		}
@@ -143,7 +158,7 @@ func (s Sender) firstWaiting(tx *gorm.DB, hook string) ([]due, error) {
 func waiting(tx, query *gorm.DB) (all []due, _ error) {
 	rows, err := tx.Table("(?) d", query.Order("due_at, at")).Select(`
 	greatest(d.due_at, h.paused_until), d.id, d.event, d.at, d.traceparent, d.attempts, h.id, h.format, h.origin,
-	` + storedTarget + `, d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''),
+	h.person_id, ` + storedTarget + `, d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''),
 	coalesce(d.comment_id::text, ''), coalesce(d.actor_id::text, ''), ` + directory.Name("d.actor_id") + `,
 	n.id is not null and exists (select from people p where own(p.workspace_id) and p.id = h.person_id and p.active)
 		and ` + access.Sees("d.note_id", "h.person_id") + `
@@ -160,8 +175,8 @@ func waiting(tx, query *gorm.DB) (all []due, _ error) {
 		var d due
 		about := &d.Data
 		err := rows.Scan(&d.at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.hook, &d.format,
-			&d.origin, &d.target, &about.NoteID, &about.Title, &about.Version, &about.ThreadID, &about.CommentID,
-			&about.ActorID, &about.ActorName, &d.allowed)
+			&d.origin, &d.person, &d.target, &about.NoteID, &about.Title, &about.Version, &about.ThreadID,
+			&about.CommentID, &about.ActorID, &about.ActorName, &d.allowed)
 		if err != nil {
 			return nil, err
 		}

@@ -2,7 +2,7 @@
 //
 // It guarantees:
 //   - A delivery has ids, a title and a link, never a note's or a comment's text. It is sent only if the
-//     person is active and sees the note at that moment.
+//     person is active, is not paused, and sees the note at that moment.
 //   - A delivery is sent at least once, always with the same id, and tried again for a day.
 //   - Each webhook has one job that sends, one delivery at a time. So a slow receiver holds one worker,
 //     however much waits for it.
@@ -56,7 +56,7 @@ type CreateParams struct {
 	URL    string
 	Format string
 	Events []string `gorm:"serializer:json"`
-	// Note is the top of a subtree; empty for all notes.
+	// Note is the top of a subtree; empty for all notes, which a new webhook for a chat cannot have.
 	Note note.ID
 }
 
@@ -152,6 +152,9 @@ func (w Webhooks) check(d CreateParams) (host string, _ error) {
 		return "", errs.Invalid("invalid-webhook", "The format must be json, slack, mattermost or teams.").WithField("format")
 	case len(d.Events) == 0 || slices.ContainsFunc(d.Events, unknown):
 		return "", errs.Invalid("invalid-webhook", "Choose some of note.created, note.changed, note.commented, note.moved and note.trashed.").WithField("events")
+	case isChat(d.Format) && d.Note == "":
+		return "", errs.Invalid("invalid-webhook", "A webhook for a chat needs a noteId: "+
+			"everybody in the chat sees the titles of that note and those below it.").WithField("noteId")
 	case w.Disabled:
 		return "", errDisabled()
 	}

@@ -11,6 +11,7 @@ import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
+import PausedNote from './PausedNote.vue'
 
 const { send, people } = useRuntime()
 const api = appsApi(send)
@@ -34,6 +35,7 @@ async function end({ id, name }: App) {
       <p v-else class="text-muted">
         {{ $t('apps.intro') }} <code class="font-mono text-s text-text select-all [overflow-wrap:anywhere]">{{ have.url }}</code>
       </p>
+      <PausedNote v-if="have.items.length" />
       <ul>
         <li v-for="app in have.items" :key="app.id" class="flex items-center gap-3 border-b border-line py-3" data-test="app">
           <div class="min-w-0 flex-1 [overflow-wrap:anywhere]">

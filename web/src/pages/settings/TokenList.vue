@@ -18,6 +18,7 @@ import TimeAgo from '@/ui/TimeAgo.vue'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { useWorkspace } from '@/data/session/workspace'
+import PausedNote from './PausedNote.vue'
 import TokenDialog from './TokenDialog.vue'
 
 const { people, notes } = useRuntime()
@@ -67,6 +68,7 @@ async function end({ id, name }: ApiToken) {
     </div>
     <p v-if="forbidden" class="text-muted">{{ $t('error.tokensForbidden') }}</p>
     <p v-else class="mb-2 text-s text-muted">{{ $t('tokens.assistants') }} <code class="select-all [overflow-wrap:anywhere]">{{ assistantAddress }}</code></p>
+    <PausedNote v-if="tokens.length && !forbidden" />
     <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="list.refetch" />
     <SkeletonLines v-else-if="list.isPending.value" :rows="1" />
     <EmptyState v-else-if="!tokens.length && !forbidden" :icon="KeyRound" :text="$t('tokens.empty')">

@@ -16,7 +16,11 @@ const api = webhooksApi(useRuntime().send)
 const formats = ['json', 'slack', 'mattermost', 'teams'] as const
 const events = ['note.created', 'note.changed', 'note.commented', 'note.moved', 'note.trashed']
 const draft = ref<WebhookDraft>({ url: '', format: 'json', events: [...events] })
-const everywhere = ref(true)
+const allChosen = ref(true)
+/** Everybody in a chat reads the titles, so it gets only one tree. */
+const forChat = computed(() => draft.value.format !== 'json')
+const everywhere = computed(() => allChosen.value && !forChat.value)
+const choices = computed(() => (forChat.value ? [] : [true, false]))
 const top = ref<string | null>(null)
 const complete = computed(() => draft.value.events.length > 0 && (everywhere.value || !!top.value))
 
@@ -59,9 +63,10 @@ async function submit() {
         </div>
       </fieldset>
       <fieldset class="flex min-w-0 flex-col gap-1">
-        <legend class="mb-1 font-medium">{{ $t('webhooks.notes') }}</legend>
-        <label v-for="all in [true, false]" :key="String(all)" class="touch flex cursor-pointer items-center gap-2">
-          <input v-model="everywhere" type="radio" name="webhook-notes" class="size-4 accent-(--accent)" :value="all" />{{ $t(all ? 'webhooks.all' : 'webhooks.subtree') }}
+        <legend class="mb-1 font-medium">{{ $t(forChat ? 'webhooks.subtree' : 'webhooks.notes') }}</legend>
+        <label v-for="all in choices" :key="String(all)" class="touch flex cursor-pointer items-center gap-2">
+          <input v-model="allChosen" type="radio" name="webhook-notes" class="size-4 accent-(--accent)" :value="all" />
+          {{ $t(all ? 'webhooks.all' : 'webhooks.subtree') }}
         </label>
         <NotePicker v-if="!everywhere" v-model="top" class="mt-1" no-top any-role />
       </fieldset>

@@ -11,6 +11,7 @@ import { apiErrorOf } from '@/ui/failure'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
+import PausedNote from './PausedNote.vue'
 import WebhookLog from './WebhookLog.vue'
 
 const WebhookDialog = defineAsyncComponent(() => import('./WebhookDialog.vue'))
@@ -47,6 +48,7 @@ function closeLog() {
     <SkeletonLines v-else-if="!list.data.value" :rows="1" />
     <template v-else>
       <p class="text-muted">{{ $t(list.data.value.disabled ? 'webhooks.disabled' : 'webhooks.intro') }}</p>
+      <PausedNote v-if="list.data.value.items.length" />
       <ul>
         <li v-for="hook in list.data.value.items" :key="hook.id" class="flex flex-wrap items-center gap-x-2 gap-y-2 border-b border-line py-3" data-test="webhook">
           <div class="min-w-48 flex-1 [overflow-wrap:anywhere]">
