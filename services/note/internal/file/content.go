@@ -14,12 +14,14 @@ type content struct {
 	size    int64
 	last    []byte
 	earlier Pieces
+	// isStart means that this is only the first piece, and that the whole file is anonymised later.
+	isStart bool
 
 	held   []byte
 	number int64 // of held
 	dirty  bool  // held is not saved
 
-	changed bool
+	changed bool // a piece before the last
 	err     error
 }
 
@@ -71,7 +73,8 @@ func (c *content) overwrite(at, length int64, start []byte) {
 		n := min(len(start), len(part))
 		if !bytes.Equal(part[:n], start[:n]) || len(bytes.TrimLeft(part[n:], "\x00")) > 0 {
 			clear(part[copy(part, start):])
-			c.changed, c.dirty = true, c.dirty || !c.inLast(at)
+			c.dirty = c.dirty || !c.inLast(at)
+			c.changed = c.changed || c.dirty
 		}
 		at, length, start = at+int64(len(part)), length-int64(len(part)), start[n:]
 	}

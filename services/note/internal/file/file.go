@@ -6,7 +6,7 @@
 //     only the files of its source.
 //   - A file is received and read in pieces, so that it is never in memory as a whole.
 //   - Its type is judged by its content, never by what a client says.
-//   - Pictures lose the place and the camera they were taken with, unless they are kept on purpose.
+//   - Pictures and videos lose the place and the camera they were taken with, unless they are kept on purpose.
 package file
 
 import (
@@ -49,7 +49,7 @@ type File struct {
 	CreatedBy note.PersonID
 	// Hash is the SHA-256 hash of a complete file. Before that, it is the state of the calculation.
 	Hash []byte
-	// KeepMetadata stores a picture with its place, time and camera.
+	// KeepMetadata stores a picture or a video with its place, time and camera.
 	KeepMetadata bool
 }
 
@@ -82,7 +82,9 @@ func (f *File) Receive(piece []byte, earlier Pieces) error {
 	if f.Received == 0 {
 		f.Type = typeOf(piece)
 		if !f.KeepMetadata { // most metadata is here, and then is never saved
-			anonymise(f.Type, newContent(int64(len(piece)), piece, nil))
+			start := newContent(int64(len(piece)), piece, nil)
+			start.isStart = f.isSearchedWhole()
+			anonymise(f.Type, start)
 		}
 	}
 	h := sha256.New()
@@ -95,13 +97,16 @@ func (f *File) Receive(piece []byte, earlier Pieces) error {
 			return errs.Conflict("upload-lost", "The upload cannot be resumed. Please start it again.").WithCause(err)
 		}
 	}
-	_, _ = h.Write(piece) // never fails
-	if f.Received += int64(len(piece)); f.Complete() {
-		f.Hash = h.Sum(nil)
-		if f.KeepMetadata || f.Size <= PieceSize || f.Size > maxPicture {
-			return nil
+	if f.Received += int64(len(piece)); f.Complete() && f.isSearchedWhole() {
+		if hash, err := f.anonymiseAll(piece, earlier); err != nil || hash != nil {
+			f.Hash = hash
+			return err
 		}
-		return f.anonymiseAll(piece, earlier)
+	}
+	_, _ = h.Write(piece) // never fails
+	if f.Complete() {
+		f.Hash = h.Sum(nil)
+		return nil
 	}
 	var err error
 	f.Hash, err = state.MarshalBinary()

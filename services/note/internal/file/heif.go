@@ -25,9 +25,34 @@ func anonymiseHEIF(c *content) {
 	done := int64(0) // each byte is written once, also if items overlap
 	for _, p := range parts {
 		from := max(p.at, done)
-		c.overwrite(from, p.end-from, []byte(p.start))
+		p.anonymise(c, from)
 		done = max(done, p.end)
 	}
+	for name, box := range (&span{c, 0, c.size}).boxes() {
+		switch name {
+		case "mpvd", "sefd": // the motion, by Google and by Samsung
+			anonymiseAppended(box)
+		case "moov":
+			blankBoxes(box, name)
+		}
+	}
+}
+
+// anonymise overwrites the part from a place on.
+func (p part) anonymise(c *content, from int64) {
+	length, kept := p.end-from, []byte(p.start)
+	switch {
+	case length <= 0 || c.isStart && p.end == c.size: // its end may come with the next piece
+		return
+	case p.start == "":
+		anonymiseXMP(c, from, length)
+		return
+	}
+	exif := make([]byte, min(length, maxXMP))
+	if c.read(from, exif) && appleHDR(exif) != nil {
+		kept = append(make([]byte, 4), exifWith(1, exif)...)
+	}
+	c.overwrite(from, length, kept)
 }
 
 // metadataItems reads the box "iinf". It returns what each item of metadata is to begin with, by its id.

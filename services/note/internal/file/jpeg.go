@@ -5,15 +5,21 @@ import (
 	"encoding/binary"
 )
 
-// anonymiseJPEG goes from segment to segment: marker, length, content. The picture itself follows the
-// last one.
+const xmpHeader = "http://ns.adobe.com/xap/1.0/\x00"
+
 func anonymiseJPEG(c *content) {
+	anonymiseAppended(span{c, anonymiseSegments(c, 2), c.size})
+}
+
+// anonymiseSegments goes from segment to segment: marker, length, content. It returns where the picture itself
+// begins, which follows the last one.
+func anonymiseSegments(c *content, at int64) int64 {
 	const (
-		app0, app2, app14, app15 = 0xe0, 0xe2, 0xee, 0xef // JFIF, colours, colours of Adobe
-		exif, comment, startScan = 0xe1, 0xfe, 0xda
+		app0, app2, app14, app15 = 0xe0, 0xe2, 0xee, 0xef // JFIF; colours and the list of pictures; colours of Adobe
+		app1, comment, startScan = 0xe1, 0xfe, 0xda
 	)
 	header := make([]byte, 4)
-	for at := int64(2); c.read(at, header) && header[0] == 0xff; {
+	for c.read(at, header) && header[0] == 0xff {
 		marker := header[1]
 		if marker == 0xff { // filling
 			at++
@@ -21,62 +27,35 @@ func anonymiseJPEG(c *content) {
 		}
 		length := int64(binary.BigEndian.Uint16(header[2:])) - 2 // it counts its own two bytes
 		if marker == startScan || length < 0 {
-			return
+			break
 		}
 		at += 4
-		switch {
-		case marker == exif:
-			segment := make([]byte, length)
-			c.read(at, segment) // as much as there is
-			c.overwrite(at, length, exifWith(orientation(segment), len(segment)))
-		case marker == comment, marker > app0 && marker <= app15 && marker != app2 && marker != app14:
-			c.overwrite(at, length, nil)
+		if marker == comment || marker > app0 && marker <= app15 && marker != app2 && marker != app14 {
+			anonymiseSegment(c, at, length, marker == app1)
 		}
 		at += length
 	}
+	return at
 }
 
-const exifHeader = "Exif\x00\x00"
-
-// orientation returns how the picture of this Exif segment is turned, from 1 (not at all) to 8.
-func orientation(segment []byte) uint16 {
-	const tag, entrySize = 0x0112, 12
-	tiff, ok := bytes.CutPrefix(segment, []byte(exifHeader))
-	if !ok || len(tiff) < 8 {
-		return 1
+func anonymiseSegment(c *content, at, length int64, isApp1 bool) {
+	segment := make([]byte, length)
+	if !c.read(at, segment) && c.isStart {
+		return // its end comes with the next piece
 	}
-	var order binary.ByteOrder = binary.BigEndian
-	if tiff[0] == 'I' {
-		order = binary.LittleEndian
-	}
-	at := uint64(order.Uint32(tiff[4:]))
-	if at+2 > uint64(len(tiff)) {
-		return 1
-	}
-	entries := tiff[at+2:]
-	for range order.Uint16(tiff[at:]) {
-		if len(entries) < entrySize {
-			break
+	var kept []byte
+	switch {
+	case bytes.HasPrefix(segment, []byte("AROT\x00")): // Apple's curve for HDR
+		return
+	case isApp1 && bytes.HasPrefix(segment, []byte(xmpHeader)):
+		if anonymiseXMP(c, at+int64(len(xmpHeader)), length-int64(len(xmpHeader))) {
+			return
 		}
-		if order.Uint16(entries) == tag {
-			if up := order.Uint16(entries[8:]); up >= 1 && up <= 8 {
-				return up
-			}
-			break
-		}
-		entries = entries[entrySize:]
+	case isApp1 && bytes.HasPrefix(segment, []byte(exifHeader)):
+		kept = append([]byte(exifHeader), exifWith(orientation(segment), segment)...)
 	}
-	return 1
-}
-
-// exifWith returns a segment with nothing but the orientation, if there is room.
-func exifWith(up uint16, room int) []byte {
-	segment := []byte(exifHeader + "MM\x00\x2a\x00\x00\x00\x08" + // big-endian, the list begins at 8
-		"\x00\x01" + "\x01\x12\x00\x03\x00\x00\x00\x01") // one entry: orientation, one number of two bytes
-	segment = binary.BigEndian.AppendUint16(segment, up)
-	segment = append(segment, 0, 0, 0, 0, 0, 0) // the rest of the entry, and no other list
-	if len(segment) > room {
-		return nil
+	if len(kept) > len(segment) {
+		kept = nil
 	}
-	return segment
+	c.overwrite(at, length, kept)
 }

@@ -22,7 +22,7 @@ func typeOf(head []byte) string {
 			return "audio/mp4"
 		case "qt  ":
 			return "video/quicktime"
-		case "isom", "M4V ":
+		case "isom", "iso2", "iso4", "iso5", "iso6", "avc1", "M4V ", "MSNV", "XAVC", "3gp4", "3gp5", "3gp6", "3g2a":
 			return "video/mp4"
 		}
 	}

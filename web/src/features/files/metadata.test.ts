@@ -13,3 +13,13 @@ it.each([
 ])('finds whether a picture with %s has camera data', async (_, bytes, want) => {
   expect(await hasCameraData(new Blob([Uint8Array.from(bytes, (one) => one.charCodeAt(0))], { type: 'image/jpeg' }))).toBe(want)
 })
+
+it.each([
+  ['video/mp4', '\xa9xyz+52.5+13.4/', true],
+  ['video/quicktime', 'com.apple.quicktime.location.ISO6709', true],
+  ['video/mp4', `\xa9xyz+52.5+13.4/ stsd${rest}\0\0gpmd`, false],
+  ['video/webm', '\xa9xyz+52.5+13.4/', false],
+  ['image/tiff', `MM\0*\0\0\0\x08\0\x01\x88\x25${rest}`, false],
+])('reports the place in %s only if the server removes it: %j', async (type, bytes, want) => {
+  expect(await hasCameraData(new Blob([Uint8Array.from(bytes, (one) => one.charCodeAt(0))], { type }))).toBe(want)
+})

@@ -3,14 +3,31 @@ const telling = [0x010f, 0x0110, 0x8825]
 /** In bytes. Larger pictures are not read into memory. */
 const largest = 64 << 20
 
+/** The types from which the server removes such data. */
+const [pictures, videos] = [/^image\/(?:jpeg|png|webp|avif|hei[cf])$/, /^video\/(?:mp4|quicktime|3gpp2?|x-m4v)$/]
+/** In bytes. A video has its metadata at one of its ends. */
+const videoEnd = 2 << 20
+const placeInVideo = /©xyz|loci\0|quicktime\.location\.ISO6709/
+/** The formats in which action cameras and drones record their route. That stays. */
+const route = /stsd[^]{12}(?:gpmd|camm|djmd|rtmd)/
+
+/** One character for each byte. */
+const latin1 = (bytes: ArrayBuffer) => new TextDecoder('latin1').decode(bytes)
+
+async function videoHasPlace(video: Blob): Promise<boolean> {
+  const text = latin1(await new Blob([video.slice(0, videoEnd), video.slice(-videoEnd)]).arrayBuffer())
+  return placeInVideo.test(text) && !route.test(text)
+}
+
 /**
- * Whether a picture says where it was taken or with which camera. All formats embed Exif as a TIFF
+ * Whether the server removes a place or a camera from a file. All formats of pictures embed Exif as a TIFF
  * header and XMP as text, so this searches for both. A screenshot has Exif too, but none of these tags.
  */
 export async function hasCameraData(content: Blob): Promise<boolean> {
-  if (!content.type.startsWith('image/') || content.size > largest) return false
+  if (videos.test(content.type)) return videoHasPlace(content)
+  if (!pictures.test(content.type) || content.size > largest) return false
   const bytes = await content.arrayBuffer()
-  const text = new TextDecoder('latin1').decode(bytes) // one character for each byte
+  const text = latin1(bytes)
   if (/exif:GPS|tiff:(?:Make|Model)/.test(text)) return true
   return [...text.matchAll(/MM\0\*|II\*\0/g)].some(({ index }) => tagsOf(new DataView(bytes, index)).some((tag) => telling.includes(tag)))
 }
