@@ -22,7 +22,8 @@ CREATE TABLE public.places (
     roles_changed_at timestamp with time zone,
     parent_id uuid,
     "position" bigint DEFAULT '1000000000000000'::numeric NOT NULL,
-    restricted boolean DEFAULT false NOT NULL
+    restricted boolean DEFAULT false NOT NULL,
+    draft boolean DEFAULT false NOT NULL
 );
 
 ALTER TABLE ONLY public.places FORCE ROW LEVEL SECURITY;
@@ -941,7 +942,7 @@ CREATE FUNCTION public.published_children(parent uuid) RETURNS TABLE(id uuid, ti
             FROM public.notes
            WHERE (public.own(notes.workspace_id) AND (notes.id = p.note_id) AND (notes.trashed_at IS NULL))
           OFFSET 0) n
-   WHERE (public.own(p.workspace_id) AND (p.parent_id = published_children.parent) AND (NOT p.restricted));
+   WHERE (public.own(p.workspace_id) AND (p.parent_id = published_children.parent) AND (NOT p.restricted) AND (NOT p.draft));
 END;
 
 -- The people with a role in a note, once for each of their principals.
@@ -1451,7 +1452,8 @@ CREATE TABLE public.note_threads (
     resolved_by uuid,
     anchor_words text DEFAULT ''::text NOT NULL,
     anchor_vacant boolean DEFAULT false NOT NULL,
-    suggestion text
+    suggestion text,
+    public_comments text DEFAULT '{}'::text NOT NULL
 );
 
 ALTER TABLE ONLY public.note_threads FORCE ROW LEVEL SECURITY;

@@ -97,44 +97,28 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	run(1, "The API token is incomplete or mistyped.", append(to, folder)...)
 }
 
-func TestDraftsAreLeftOutWhereVisitorsCouldReadThem(t *testing.T) {
+func TestVisitorsGetNeitherTheDraftsNorTheHiddenCommentsOfAnImport(t *testing.T) {
 	t.Parallel()
 	web := filepath.Dir(testenv.Make(t, testenv.WebApp))
-	w := startWorld(t, nil)
-	ann := w.signUp("ann")
-	create := func(parent string) string {
-		var n client.Note
-		_, err := ann.Do(w.ctx(), http.MethodPost, "/api/v1/notes", nil, map[string]any{"parentId": parent}, &n)
-		w.must(err)
-		return n.ID
+	a := newAuthor(t)
+	top, folder := a.writes("", "Site", publicText), t.TempDir()
+	a.must(os.WriteFile(filepath.Join(folder, "Plan.md"), []byte("---\ndraft: true\n---\nOpen "+marker), 0o600))
+	a.must(os.WriteFile(filepath.Join(folder, "Menu.md"), []byte(publicText+" %% "+marker+" %%"), 0o600))
+	variables := map[string]string{"NOTEWORKS_URL": a.url(), "NOTEWORKS_TOKEN": a.apiToken(a.ann, "write").Token}
+	var out bytes.Buffer
+	env := terminal.Env{Out: &out, Err: &out, Getenv: func(name string) string { return variables[name] }}
+	status := root.Run(a.ctx(), []string{"import", "--web", web, "--below", top, "--unpublished", folder}, env)
+	if status != 0 || !strings.Contains(out.String(), "Imported notes: 2.") {
+		t.Fatalf("status %d:\n%s", status, out.String())
 	}
-	site, err := ann.Create(w.ctx(), "Site", "")
-	w.must(err)
-	_, err = ann.Publish(w.ctx(), site.ID, args{"role": "viewer", "below": true})
-	w.must(err)
-	page, restricted := create(site.ID), create(site.ID)
-	_, err = ann.Do(w.ctx(), http.MethodPut, noteAt(restricted, "/restricted"), nil, nil, nil)
-	w.must(err)
-	draft := filepath.Join(t.TempDir(), "Plan.md")
-	w.must(os.WriteFile(draft, []byte("---\ndraft: true\n---\nSoon"), 0o600))
-	variables := map[string]string{"NOTEWORKS_URL": w.url(), "NOTEWORKS_TOKEN": w.apiToken(ann, "write").Token}
 
-	for _, c := range []struct {
-		args           []string
-		warning, count string
-	}{
-		{[]string{"--below", site.ID}, "are left out", "Imported notes: 0."},
-		{[]string{"--below", page}, "are left out", "Imported notes: 0."},
-		{[]string{"--below", page, "--unpublished"}, "are published", "Imported notes: 1."},
-		{[]string{"--below", restricted}, "", "Imported notes: 1."},
-	} {
-		var out, warnings bytes.Buffer
-		env := terminal.Env{Out: &out, Err: &warnings, Getenv: func(name string) string { return variables[name] }}
-		status := root.Run(w.ctx(), append([]string{"import", "--web", web, draft}, c.args...), env)
-		isNamed := strings.Contains(warnings.String(), c.warning+", unless you give --unpublished:\n  \"Plan.md\"") ||
-			strings.Contains(warnings.String(), c.warning+":\n  \"Plan.md\"")
-		if status != 0 || isNamed != (c.warning != "") || !strings.Contains(out.String(), c.count) {
-			t.Errorf("%v: status %d:\n%s%s", c.args, status, warnings.String(), out.String())
+	link := a.publishes(top)
+	for _, n := range notesOf(a.world, a.ann) {
+		if got := a.visit(link, n.ID); strings.Contains(got, marker) {
+			t.Errorf("%s: a visitor gets\n%.3000s", n.Title, got)
+		}
+		if n.Title == "Menu" {
+			requireSaid(a.world, a.shown(a.ann, noteAt(n.ID, "/threads")), marker)
 		}
 	}
 }

@@ -46,7 +46,8 @@ func TestNoOperationTakesABadBody(t *testing.T) {
 		}
 	}
 	a.requireUnharmed()
-	open := a.do(a.ann, http.MethodPost, noteAt(a.ids["id"], "/threads"), fields{"body": "Hm"}) // the other thread is a suggestion, which links do not show
+	// The other thread is a suggestion, which links do not show.
+	open := a.do(a.ann, http.MethodPost, noteAt(a.ids["id"], "/threads"), fields{"body": "Hm", "public": true})
 	a.bodies["commentByLink"] = a.bodies["commentByLink"].set("threadId", open)
 	for _, o := range a.operations {
 		if o.id == "openLink" || o.id == "listLinkedPages" || o.id == "commentByLink" {

@@ -82,7 +82,7 @@ func TestAPublicLinkFollowsItsNote(t *testing.T) {
 			var list struct{ Items []struct{ Visits int } }
 			_, err := ann.Do(w.ctx(), http.MethodGet, "/api/v1/notes/"+n.ID+"/links", nil, nil, &list)
 			w.must(err)
-			return len(list.Items) == 2 && list.Items[1].Visits == 3
+			return len(list.Items) == 1 && list.Items[0].Visits == 3 // Bob's is revoked
 		})
 	})
 }
@@ -155,7 +155,7 @@ func TestAStrangerCommentsByAPublicLink(t *testing.T) {
 			}
 		}
 		at := "/api/v1/notes/" + n.ID + "/threads/" + asked.ID
-		_, err = ann.Do(w.ctx(), http.MethodPost, at+"/comments", nil, map[string]string{"body": "It is."}, &thread)
+		_, err = ann.Do(w.ctx(), http.MethodPost, at+"/comments", nil, args{"body": "It is.", "public": true}, &thread)
 		w.must(err)
 		if c := thread.Comments; len(c) != 2 || !c[0].Guest || c[0].Author.Name != "Lena" || c[0].Author.ID != l.ID || c[1].Guest || c[1].Author.ID != ann.User().ID {
 			w.t.Errorf("ann sees %+v", thread)

@@ -118,7 +118,7 @@ func TestATokenForSuggestingOrWithoutSharingDoesNoMore(t *testing.T) {
 	a := attack(t)
 	suggester, writer := a.narrowed(a.ann, args{"onlySuggest": true}), a.narrowed(a.ann, args{"noSharing": true})
 	commenting := []string{"createThread", "updateThread", "deleteThread", "createComment", "updateComment", "deleteComment", "react"}
-	sharing := []string{"shareNote", "shareWithGroup", "createLink", "unrestrictNote", "createToken"}
+	sharing := []string{"shareNote", "shareWithGroup", "createLink", "unrestrictNote", "clearDraft", "createToken"}
 	for _, o := range a.operations {
 		if o.by == "accessToken" && o.method != http.MethodGet && !slices.Contains(commenting, o.id) {
 			a.requireRefusal(o.id+" by a suggester", a.send(suggester.Token(), a.good(o)), http.StatusForbidden)

@@ -80,6 +80,7 @@ func (a author) discusses(id, words string, thread args) string {
 	a.t.Helper()
 	n := a.note(a.ann, id)
 	from, _ := textedit.Find(n.Body, words)
+	thread["public"] = true
 	thread["anchor"] = args{"version": n.Version, "from": from, "to": from + textedit.Length(words)}
 	return a.makes(noteAt(id, "/threads"), thread)
 }

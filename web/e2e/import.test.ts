@@ -150,12 +150,18 @@ describe('a team moves', () => {
     await page.getByRole('combobox', { name: 'Encoding' }).selectOption('windows-1250')
     await page.getByText('Łódź,1').waitFor()
     await page.getByRole('main').getByRole('treeitem', { name: 'Handbook' }).click()
-    await page.locator('[data-test=unpublished]').filter({ hasText: 'Plan' }).waitFor()
     await ann.expectAccessibleInLightAndDark('moving-public')
     await page.getByRole('button', { name: 'Import', exact: true }).click()
-    await page.locator('[data-test=made]').filter({ hasText: '1' }).waitFor()
+    await page.locator('[data-test=made]').filter({ hasText: '2' }).waitFor()
     const { items } = await ask<NoteList>(`/api/v1/notes?parent=${id}`, token)
-    expect(items).toMatchObject([{ title: 'Towns', excerpt: expect.stringContaining('Łódź') }])
+    expect(items).toMatchObject([{ title: 'Plan' }, { title: 'Towns', excerpt: expect.stringContaining('Łódź') }])
+
+    await page.goto(`/n/${items[0]!.id}`)
+    await page.locator('[data-test=draft]').waitFor()
+    await page.getByRole('button', { name: 'End draft' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'End draft' }).click()
+    await page.locator('[data-test=draft]').waitFor({ state: 'detached' })
+    await page.locator('[data-test=public]').waitFor()
   })
 
   it('in again after the workspace was full, and gets the missing picture', async () => {

@@ -110,6 +110,7 @@ describe('a public link', () => {
     await thread.getByText('visitor ·').waitFor()
     await thread.getByRole('button', { name: 'Reply' }).click()
     await ann.page.getByRole('textbox', { name: 'Reply' }).fill('It is.')
+    await thread.getByText('Visitors can read this').waitFor()
     await thread.locator('form').getByRole('button', { name: 'Reply' }).click()
     await thread.getByText('It is.').waitFor()
     await page.reload()

@@ -201,6 +201,14 @@ paths:
       responses:
         "204": { description: Not restricted. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/draft:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    delete:
+      operationId: clearDraft
+      summary: Let public links show a note that was imported as a draft (editor)
+      responses:
+        "204": { description: No draft. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/path:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
@@ -219,6 +227,7 @@ paths:
       parameters:
         - { name: withheld, in: query, description: Also say what a link leaves out of the text., schema: { type: boolean } }
         - { name: below, in: query, description: Also say whether a link would show a new note below this one., schema: { type: boolean } }
+        - { name: comments, in: query, description: Also say whether visitors read comments., schema: { type: boolean } }
       responses:
         "200":
           description: The answer. The note's own links are at `links`.
@@ -227,7 +236,11 @@ paths:
               schema:
                 type: object
                 required: [above]
-                properties: { above: { type: boolean }, below: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
+                properties:
+                  above: { type: boolean }
+                  below: { type: boolean }
+                  comments: { type: boolean, description: "Any link counts, also the note's own." }
+                  withheld: { $ref: "#/components/schemas/Withheld" }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/duplicate:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -660,7 +673,7 @@ paths:
           schema: { type: string }
         - name: keepMetadata
           in: query
-          description: Stores a picture as it is, with its place, time and camera. The first request decides for all parts.
+          description: Stores a file as it is, with its place, time and camera. The first request decides for all parts.
           schema: { type: boolean, default: false }
       requestBody: { $ref: "#/components/requestBodies/Content" }
       responses:
@@ -1104,6 +1117,7 @@ components:
         trashedAt: { type: [string, "null"], format: date-time }
         parentId: { type: string, description: "Missing at the top, and if one does not see the parent." }
         restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
+        draft: { type: boolean, description: "Present and true if visitors get neither it nor the notes below." }
         hasChildren: { type: boolean, description: One sees a note below it. }
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
     NoteItem:
@@ -1227,6 +1241,7 @@ components:
       properties:
         pinned: { type: boolean }
         archived: { type: boolean }
+        draft: { type: boolean, description: Visitors get neither the note nor those below it. }
         threads: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/ImportedThread" } }
     ImportedThread:
       type: object
@@ -1613,6 +1628,7 @@ components:
       description: What visitors miss although members see it in the text.
       required: [section, rows]
       properties:
+        draft: { type: boolean, description: "Present and true if it is a draft or below one, so no link shows it." }
         section: { type: boolean, description: A leading section that looks like front matter. }
         rows: { type: boolean, description: The rows of a view that has a filter or cannot be read. }
     PropertyChange:
@@ -1812,6 +1828,7 @@ components:
         body: { type: string, description: Markdown. }
         createdAt: { type: string, format: date-time }
         editedAt: { type: string, format: date-time, description: Missing if nobody has changed the text. }
+        public: { type: boolean, description: Its author lets visitors read it. Missing for one of 0.8.0 or earlier. }
         reactions: { type: array, items: { $ref: "#/components/schemas/Reaction" } }
     Reaction:
       type: object
@@ -1824,6 +1841,7 @@ components:
       additionalProperties: false
       properties:
         body: { type: string, maxLength: 10000, description: Markdown. Only a suggestion needs none. }
+        public: { $ref: "#/components/schemas/PublicComment" }
         replacement: { type: string, maxLength: 10000, description: "Suggests this text in place of the anchor's words. The anchor may then be empty, to insert." }
         id: { $ref: "#/components/schemas/NewId" }
         anchor: { $ref: "#/components/schemas/NewAnchor" }
@@ -1833,7 +1851,11 @@ components:
       additionalProperties: false
       properties:
         body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }
+        public: { $ref: "#/components/schemas/PublicComment" }
         id: { $ref: "#/components/schemas/NewId" }
+    PublicComment:
+      type: boolean
+      description: Visitors may read this text, through any link with comments. Without it, they do not.
     NewId:
       type: string
       description: A new UUID in lower case. The same again creates nothing and returns the thread as it is, so repeat a request that got no answer.
@@ -1843,6 +1865,7 @@ components:
       additionalProperties: false
       properties:
         body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }
+        public: { $ref: "#/components/schemas/PublicComment" }
     ThreadChange:
       type: object
       minProperties: 1

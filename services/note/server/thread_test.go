@@ -20,7 +20,7 @@ func threads(noteID string) string { return notes + "/" + noteID + "/threads" }
 // discusses starts a thread on words of a note's present text, or on the whole note.
 func (p *person) discusses(n noterest.Note, words, body string) noterest.Thread {
 	p.t.Helper()
-	created := map[string]any{"body": body}
+	created := map[string]any{"body": body, "public": true}
 	if words != "" {
 		before, _, found := strings.Cut(n.Body, words)
 		if !found {

@@ -32,8 +32,6 @@ type Target struct {
 	Copy bool
 	// Deleted also imports the notes that somebody has deleted since an earlier import.
 	Deleted bool
-	// Unpublished also imports drafts and notes with hidden comments below a public note.
-	Unpublished bool
 	// Node is a program that FindNode has found; empty for the built-in engine.
 	Node string
 	// Preview only counts.
@@ -88,16 +86,15 @@ func Run(ctx context.Context, script string, paths []string, to Target) (result 
 		return result, err
 	}
 	order, err := json.Marshal(struct {
-		Files       any    `json:"files"`
-		OnlyLook    bool   `json:"onlyLook"`
-		Below       string `json:"below,omitempty"`
-		IsFlat      bool   `json:"isFlat"`
-		Rows        bool   `json:"hasRowNotes"`
-		Encoding    string `json:"encoding,omitempty"`
-		Copy        bool   `json:"withElsewhere"`
-		Deleted     bool   `json:"withDeleted"`
-		Unpublished bool   `json:"withUnpublished"`
-	}{named, to.Preview, to.Below, to.Flat, to.Rows, to.Encoding, to.Copy, to.Deleted, to.Unpublished})
+		Files    any    `json:"files"`
+		OnlyLook bool   `json:"onlyLook"`
+		Below    string `json:"below,omitempty"`
+		IsFlat   bool   `json:"isFlat"`
+		Rows     bool   `json:"hasRowNotes"`
+		Encoding string `json:"encoding,omitempty"`
+		Copy     bool   `json:"withElsewhere"`
+		Deleted  bool   `json:"withDeleted"`
+	}{named, to.Preview, to.Below, to.Flat, to.Rows, to.Encoding, to.Copy, to.Deleted})
 	if err != nil {
 		return result, fmt.Errorf("list the files: %w", err)
 	}

@@ -26,7 +26,7 @@ func WebDir() string { return program.Beside("web", filepath.Join("web", "dist")
 type importOptions struct {
 	url, tokenFile, web, below, node, encoding string
 	preview, flat, rows                        bool
-	copy, deleted, unpublished                 bool
+	copy, deleted                              bool
 }
 
 func (s *session) importNotes() *cobra.Command {
@@ -44,7 +44,6 @@ func (s *session) importNotes() *cobra.Command {
 	f.StringVar(&o.encoding, "encoding", "", "encoding of files that are not Unicode (default: windows-1252)")
 	f.BoolVar(&o.copy, "copy", false, "also import notes that 0.7.0 or earlier has imported at another place")
 	f.BoolVar(&o.deleted, "deleted", false, "also import notes that were deleted since an earlier import")
-	f.BoolVar(&o.unpublished, "unpublished", false, "also import drafts and hidden comments below a public note")
 	f.StringVar(&o.node, "node", "node", "Node.js, which runs the importer faster; empty for the built-in engine")
 	f.BoolVar(&o.preview, "preview", false, "only show what would be imported")
 	f.StringVar(&o.web, "web", WebDir(), "directory of the built web app, which has the importer")
@@ -52,6 +51,8 @@ func (s *session) importNotes() *cobra.Command {
 		f.String(released, "", "has no effect")
 		f.Lookup(released).Hidden = true
 	}
+	f.Bool("unpublished", false, "has no effect")
+	f.Lookup("unpublished").Hidden = true
 	return c
 }
 
@@ -80,7 +81,7 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 	result, err := importer.Run(ctx, filepath.Join(o.web, "import.js"), paths, importer.Target{
 		URL: to.URL, Token: to.Token, Preview: o.preview, Progress: command.ProgressOn(s.Err).Share,
 		Below: below, Flat: o.flat, Rows: o.rows, Node: node, Encoding: encoding,
-		Copy: o.copy, Deleted: o.deleted, Unpublished: o.unpublished, Warn: func(line string) { s.tell("%s", line) },
+		Copy: o.copy, Deleted: o.deleted, Warn: func(line string) { s.tell("%s", line) },
 	})
 	if err != nil {
 		return err

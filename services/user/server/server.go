@@ -39,6 +39,7 @@ import (
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/expiry"
 	"noteworks.dev/services/user/internal/forward"
 	"noteworks.dev/services/user/internal/group"
@@ -160,6 +161,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 
 	visits := link.NewVisits(s.db, s.tel.Log.With(telemetry.Component("links")))
 	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
+	job.Handle(jobs, 10*job.Short, links.CheckLinks)
+	jobs.InEach(time.Hour, change.CheckLinks{}, s.db.Workspaces)
 	tokens := apitoken.Tokens{DB: s.db, Signer: signer, Sessions: sessions}
 
 	state := transfer.State{

@@ -7,17 +7,20 @@ import type {
   AccessRequest,
   AccessRequestList,
   Changes,
+  CommentChange,
   Duplicate,
   GroupShare,
   GroupShareList,
+  LateChange,
   ListNotesData,
   ListTasksData,
-  LateChange,
   MergedNote,
   Move,
   MovePreview,
+  NewComment,
   NewEdit,
   NewNote,
+  NewThread,
   Note,
   NoteChange,
   NoteList,
@@ -34,7 +37,6 @@ import type {
   Task,
   TaskChange,
   TaskList,
-  TextRange,
   Thread,
   ThreadList,
   TitleList,
@@ -133,9 +135,13 @@ export function notesApi(send: Send) {
     previewMove: (id: string, to: Move) => send<MovePreview>(`${at(id)}/move`, { method: 'POST', body: to, query: { preview: true } }),
     restrict: (id: string, on: boolean) => send<void>(`${at(id)}/restricted`, { method: on ? 'PUT' : 'DELETE' }),
     path: (id: string, signal?: AbortSignal) => send<Path>(`${at(id)}/path`, { signal }).then(({ items }) => items),
-    /** Whether the public link of a note above shows this one. */
+    clearDraft: (id: string) => send<void>(`${at(id)}/draft`, { method: 'DELETE' }),
+    /** Whether visitors read the public comments of a note. */
+    publicComments: (id: string, signal?: AbortSignal) =>
+      send<{ comments?: boolean }>(`${at(id)}/public?comments=true`, { signal }).then(({ comments }) => !!comments),
     withheld: (id: string, signal?: AbortSignal) =>
       send<{ withheld?: Withheld }>(`${at(id)}/public?withheld=true`, { signal }),
+    /** Whether the public link of a note above shows this one. */
     publicAbove: (id: string, signal?: AbortSignal) => send<{ above: boolean }>(`${at(id)}/public`, { signal }).then(({ above }) => above),
     duplicate: (id: string, how: Duplicate) => send<Note>(`${at(id)}/duplicate`, { method: 'POST', body: how }),
     pin: (id: string, on: boolean) => send<void>(`${at(id)}/pin`, { method: on ? 'PUT' : 'DELETE' }),
@@ -168,7 +174,7 @@ export function notesApi(send: Send) {
     threads: (id: string, signal?: AbortSignal) =>
       send<ThreadList>(`${at(id)}/threads`, { signal }).then((list): Thread[] => list.items),
     /** The same `id` again returns the thread as it is. */
-    startThread: (id: string, thread: { id: string; body: string; anchor?: TextRange; replacement?: string }) =>
+    startThread: (id: string, thread: NewThread) =>
       send<Thread>(`${at(id)}/threads`, { method: 'POST', body: thread }),
     resolveThread: (id: string, thread: string, resolved: boolean) =>
       send<Thread>(`${at(id)}/threads/${thread}`, { method: 'PATCH', body: { resolved } }),
@@ -182,10 +188,10 @@ export function notesApi(send: Send) {
         },
       }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
-    reply: (id: string, thread: string, comment: { id: string; body: string }) =>
+    reply: (id: string, thread: string, comment: NewComment) =>
       send<Thread>(`${at(id)}/threads/${thread}/comments`, { method: 'POST', body: comment }),
-    changeComment: (id: string, thread: string, comment: string, body: string) =>
-      send<Thread>(`${at(id)}/threads/${thread}/comments/${comment}`, { method: 'PATCH', body: { body } }),
+    changeComment: (id: string, thread: string, comment: string, body: CommentChange) =>
+      send<Thread>(`${at(id)}/threads/${thread}/comments/${comment}`, { method: 'PATCH', body }),
     deleteComment: (id: string, thread: string, comment: string) =>
       send<void>(`${at(id)}/threads/${thread}/comments/${comment}`, { method: 'DELETE' }),
     react: (id: string, thread: string, comment: string, emojis: string[]) =>

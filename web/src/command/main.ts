@@ -12,7 +12,7 @@ import type { Reading } from '@/features/import/read/folders'
 import { openSources } from '@/features/import/read/source'
 import type { Cause, Problem } from '@/features/import/report/problem'
 import { sentenceOf } from '@/features/import/report/sentence'
-import { askedAbout, countsOf, problemsOf } from '@/features/import/report/summary'
+import { countsOf, problemsOf } from '@/features/import/report/summary'
 import { Import } from '@/features/import/send/run'
 import { explain } from '@/ui/failure'
 import { HostBlob, HostFile } from './blob'
@@ -63,8 +63,6 @@ const otherEncoding = 'Use --encoding to choose another. If the file is imported
 const flags: Partial<Record<Cause, string>> = {
   elsewhere: 'Use --copy to import a copy.',
   deleted: 'Use --deleted to import it again.',
-  draftLeftOut: 'Use --unpublished to publish it.',
-  hiddenCommentsLeftOut: 'Use --unpublished to publish it.',
   encoding: otherEncoding,
   wrongEncoding: otherEncoding,
 }
@@ -80,12 +78,6 @@ async function bring(order: Order) {
   const opened = await openSources(chosen as unknown as File[])
   const plan = await planFor(opened, order, (share) => hostProgress('looked through', share))
   const steps = await placeNotes(plan, await Existing.read(send, me.id), order)
-  const unpublished = onlyLook ? [] : askedAbout(steps, 'unpublished')
-  if (unpublished.length) {
-    const fate = order.withUnpublished ? 'are published' : 'are left out, unless you give --unpublished'
-    hostWarn(`Visitors can read this place. These drafts and notes with hidden comments ${fate}:`)
-    for (const { note } of unpublished) hostWarn(`  ${JSON.stringify(note.path)}`)
-  }
   const run = new Import(plan, steps, send, { isFlat, progress: (share) => hostProgress('imported', share) })
   let failure = ''
   try {

@@ -40,7 +40,8 @@ func knowsLimits(route string) bool {
 	if rest, ofNote := strings.CutPrefix(route, "/api/v1/notes/{id}/"); ofNote {
 		part, _, _ := strings.Cut(rest, "/")
 		return slices.Contains([]string{
-			"restore", "move", "restricted", "path", "public", "duplicate", "pin", "archive", "shares", "groups", "revisions", "changes", "threads", "files",
+			"restore", "move", "restricted", "draft", "path", "public",
+			"duplicate", "pin", "archive", "shares", "groups", "revisions", "changes", "threads", "files",
 			"tasks", "properties", "rows",
 		}, part)
 	}

@@ -41,6 +41,7 @@ func SeenByOthers(id string) string {
 func IsPage(id, tops string) string {
 	return `(cardinality(` + tops + `) > 0
 	and exists (select from (` + Sources(id) + `) source where source.note_id = any(` + tops + `))
+	and not ` + InDraft(id) + `
 	and exists (select from notes page
 		where own(page.workspace_id) and page.id = ` + id + ` and page.trashed_at is null))`
 }

@@ -171,6 +171,16 @@ where own(workspace_id) and id = any($1::uuid[])`, b.IDs(), owner)
 	return b.derive()
 }
 
+// ClearDraft lets public links show the first note.
+func (b *Branch) ClearDraft() error {
+	if err := b.checkMayShare(); err != nil || !b.First().Draft {
+		return err
+	}
+	b.First().Draft = false
+	cleared := map[string]any{"draft": false, "roles_changed_at": b.now}
+	return b.tx.Model(&placeRow{NoteID: b.First().ID}).Updates(cleared).Error
+}
+
 // readAbove reads the scope and the roles of a new parent, which is empty at the top.
 func (b *Branch) readAbove(parent note.ID) error {
 	above, _, err := postgres.Take[placeRow](b.tx.Select("scope_id").Where("note_id = ?", postgres.NullID(parent)))

@@ -37,9 +37,10 @@ func GivenTo(tx *gorm.DB, who note.PersonID, owned bool) ([]note.ID, error) {
 // Created returns the statements that put a new note at its place. The author of a restricted one is its editor.
 func Created(in note.WorkspaceID, n *note.Note, at Place) []postgres.Statement {
 	all := []postgres.Statement{postgres.NewStatement(`
-with place as (insert into places (workspace_id, note_id, scope_id, parent_id, position, restricted) values ($1, $2, $4, $5, $6, $7))
+with place as (insert into places (workspace_id, note_id, scope_id, parent_id, position, restricted, draft)
+	values ($1, $2, $4, $5, $6, $7, $8))
 insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) select $1, $2, $3, false, 4 where $2 = $4`,
-		in, n.ID, n.Owner, at.Scope, postgres.NullID(at.Parent), at.Position, at.Restricted)}
+		in, n.ID, n.Owner, at.Scope, postgres.NullID(at.Parent), at.Position, at.Restricted, at.Draft)}
 	if !at.Restricted || n.CreatedBy == n.Owner {
 		return all
 	}

@@ -17,6 +17,7 @@ type Place struct {
 	Scope      note.ID
 	Position   int64
 	Restricted bool
+	Draft      bool
 	// Steps is the distance from the note at which a walk began.
 	Steps int
 }
@@ -34,7 +35,7 @@ type placeRow struct {
 // TableName implements gorm's interface.
 func (placeRow) TableName() string { return "places" }
 
-const placeColumns = `note_id, parent_id, scope_id, position, restricted`
+const placeColumns = `note_id, parent_id, scope_id, position, restricted, draft`
 
 // walk returns a query for the place of a note, and for each place "next" that a step leads to from a place "walked".
 func walk(id, step string) string {
@@ -52,13 +53,18 @@ const up, down = `next.note_id = walked.parent_id`, `next.parent_id = walked.not
 // up to a restricted one.
 func Sources(id string) string { return walk(id, up+` and not walked.restricted`) }
 
+// InDraft returns the condition that a note is a draft or below one.
+func InDraft(id string) string {
+	return `exists (select from (` + walk(id, up) + `) above where above.draft)`
+}
+
 // Below returns a query for a note and the notes below it (note_id, parent_id), as far as a person sees them. A note
 // whose parent they do not see is not among them.
 func Below(id, person string) string { return `select * from branch_of(` + id + `, ` + person + `)` }
 
 func readPlaces(tx *gorm.DB, query string, args ...any) ([]Place, error) {
 	all, err := postgres.Rows(tx, func(s postgres.Scanner) (p Place, err error) {
-		return p, s.Scan(&p.ID, zeroID{&p.Parent}, &p.Scope, &p.Position, &p.Restricted, &p.Steps)
+		return p, s.Scan(&p.ID, zeroID{&p.Parent}, &p.Scope, &p.Position, &p.Restricted, &p.Draft, &p.Steps)
 	}, "-- SELECT places\n"+query, args...)
 	if err != nil {
 		return nil, fmt.Errorf("read the places of notes: %w", err)
@@ -80,12 +86,25 @@ func (p Path) Has(id note.ID) bool {
 	return slices.ContainsFunc(p, func(one Place) bool { return one.ID == id })
 }
 
-// Open returns the path up to its first restricted note. The roles and public links of these notes hold in the first.
+// Open returns the path up to its first restricted note. The roles of these notes hold in the first.
 func (p Path) Open() Path {
 	if at := slices.IndexFunc(p, func(one Place) bool { return one.Restricted }); at >= 0 {
 		return p[:at+1]
 	}
 	return p
+}
+
+// HasDraft reports whether a note on the path is a draft.
+func (p Path) HasDraft() bool {
+	return slices.ContainsFunc(p, func(one Place) bool { return one.Draft })
+}
+
+// Publishing returns the notes whose public links can show the first one.
+func (p Path) Publishing() Path {
+	if p.HasDraft() {
+		return nil
+	}
+	return p.Open()
 }
 
 // IDs returns the ids of places.

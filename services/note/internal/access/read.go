@@ -44,7 +44,7 @@ func ViewColumns(person string) string {
 		(select place.roles_changed_at from places place where own(place.workspace_id) and place.note_id = n.id),
 		(select max(ms.changed_at) from memberships ms where own(ms.workspace_id) and ms.person_id = ` + person + `)),
 	` + directory.Name("n.owner_id") + `, ` + directory.Name("n.updated_by") + `, ` + directory.Name(person) + `, ` + directory.Name(author) + `,
-	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `,
+	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `, ` + place(`here.draft`) + `,
 	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
 	(select * from has_children(n.id, n.trashed_at is not null, ` + person + `)),
 	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false)`
@@ -54,7 +54,7 @@ func ViewColumns(person string) string {
 func ViewFields(a *note.Access) []any {
 	return []any{
 		&a.Viewer, &a.Role, &a.Marks.Pinned, &a.Marks.Archived, zeroTime{&a.SeenAt}, &a.OwnerName, &a.UpdatedByName, &a.ViewerName, &a.CreatedByName,
-		&a.Nested, &a.Restricted, zeroID{&a.Parent}, &a.HasChildren, &a.UpdatedByAssistant,
+		&a.Nested, &a.Restricted, &a.Draft, zeroID{&a.Parent}, &a.HasChildren, &a.UpdatedByAssistant,
 	}
 }
 
@@ -138,6 +138,13 @@ func (n Notes) Above(ctx context.Context, actor note.Actor, id note.ID) ([]Title
 func (n Notes) IsDeleted(ctx context.Context, in note.WorkspaceID, id note.ID) (bool, error) {
 	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) (bool, error) {
 		return postgres.Exists(tx.Table("deleted_notes").Where("id = ?", id))
+	})
+}
+
+// IsPresent reports whether a note exists, and is not in the trash.
+func (n Notes) IsPresent(ctx context.Context, in note.WorkspaceID, id note.ID) (bool, error) {
+	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) (bool, error) {
+		return postgres.Exists(tx.Model(&postgres.Note{}).Where("id = ? and trashed_at is null", id))
 	})
 }
 

@@ -14,7 +14,10 @@ func Archived() []pgcopy.Table {
 				"co_authors", "created_by", "trashed_by", "trashed_with", "credit",
 			}, Order: "id", In: tags,
 		},
-		{Name: "places", Columns: []string{"note_id", "parent_id", "position", "restricted"}, Order: "note_id", In: map[string]string{"scope_id": "r.note_id"}},
+		{
+			Name: "places", Columns: []string{"note_id", "parent_id", "position", "restricted", "draft"},
+			Order: "note_id", In: map[string]string{"scope_id": "r.note_id", "draft": "coalesce(r.draft, false)"},
+		},
 		{
 			Name: "grants", Columns: []string{"note_id", "principal_id", "is_group", "role", "granted_by", "granted_at"}, Order: "note_id, principal_id",
 			Out: map[string]string{"principal_id": "nullif(principal_id, workspace_id)"}, In: map[string]string{"principal_id": "coalesce(r.principal_id, $1::uuid)"},
@@ -30,9 +33,16 @@ func Archived() []pgcopy.Table {
 		{
 			Name: "note_threads", Columns: []string{
 				"note_id", "id", "revision", "quote", "anchor_version", "anchor_from", "anchor_to", "anchor_gone", "anchor_vacant", "anchor_words",
-				"comments", "created_at", "resolved_at", "resolved_by", "suggestion",
-			}, Order: "note_id, id", Out: map[string]string{"comments": "comments::json", "suggestion": "suggestion::json"},
-			In: map[string]string{"anchor_vacant": "coalesce(r.anchor_vacant, false)", "anchor_words": "coalesce(r.anchor_words, '')"},
+				"comments", "created_at", "resolved_at", "resolved_by", "suggestion", "public_comments",
+			}, Order: "note_id, id",
+			Out: map[string]string{
+				"comments": "comments::json", "suggestion": "suggestion::json",
+				"public_comments": "public_comments::json",
+			},
+			In: map[string]string{
+				"anchor_vacant": "coalesce(r.anchor_vacant, false)", "anchor_words": "coalesce(r.anchor_words, '')",
+				"public_comments": "coalesce(r.public_comments, '{}')",
+			},
 		},
 		{
 			Name: "notifications", Columns: []string{

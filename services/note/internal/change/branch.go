@@ -87,6 +87,8 @@ func (b Locked) reloads(in note.WorkspaceID, happened Event, owner note.PersonID
 		needed = true // none of their events gives somebody the note
 	case Destroyed:
 		needed = false // the trash shows only the first note
+	case DraftCleared:
+		needed, all = true, true
 	case Trashed, Restored:
 		all = true
 	default:

@@ -55,6 +55,9 @@ type Moved struct{ Placed }
 // Restricted means that the note is restricted now, or no longer.
 type Restricted struct{ Placed }
 
+// DraftCleared means that public links can show the note now.
+type DraftCleared struct{}
+
 // Placed is what a new place has done to the roles in a note.
 type Placed struct {
 	Had access.Holders
@@ -114,6 +117,7 @@ func (Trashed) isEvent()              {}
 func (Restored) isEvent()             {}
 func (Destroyed) isEvent()            {}
 func (Moved) isEvent()                {}
+func (DraftCleared) isEvent()         {}
 func (Restricted) isEvent()           {}
 func (Pinned) isEvent()               {}
 func (Archived) isEvent()             {}
@@ -168,6 +172,7 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happ
 	case Restricted:
 		action := map[bool]string{true: "note.restricted", false: "note.unrestricted"}[n.Restricted]
 		o = f.outcome(in, n, holders, &notev1.NoteRestricted{NoteId: id, ActorId: actor, Restricted: n.Restricted}, action)
+	case DraftCleared: // Locked.reloads has its events
 	case Pinned:
 		o.events = to(only(n.Viewer), &notev1.NotePinned{NoteId: id, PersonId: actor, Pinned: n.Marks.Pinned})
 	case Archived:

@@ -30,7 +30,7 @@ type comment struct {
 // prefix keeps a property apart from the export's own key of that name. An import removes it again.
 const prefix = "property_"
 
-const ownNames = "id|title|tags|position|owner|pinned|archived|created|updated|comments"
+const ownNames = "id|title|tags|position|owner|pinned|archived|unpublished|created|updated|comments"
 
 var ownKey = regexp.MustCompile(`(?i)^(?:` + prefix + `)*(?:` + ownNames + `)$`)
 
@@ -76,6 +76,9 @@ func ownKeys(n *note.Access, position int, threads []thread.Thread) string {
 	}
 	if n.Owner != n.Viewer && n.OwnerName != "" {
 		fmt.Fprintf(&b, "owner: %s\n", asJSON(n.OwnerName))
+	}
+	if n.Draft {
+		b.WriteString("unpublished: true\n")
 	}
 	if n.Marks.Pinned {
 		b.WriteString("pinned: true\n")

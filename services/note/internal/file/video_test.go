@@ -60,7 +60,8 @@ func TestAPhotoLosesItsPlaceAndKeepsItsMotionAndHDR(t *testing.T) {
 	plain := photo(t)
 	gainMap := slices.Concat(plain[:2], xmp(boost, ""), plain[2:])
 	for _, size := range []int{0, 2 * PieceSize} {
-		_, stored := store(t, slices.Concat(plain[:2], xmp(motion, item), plain[2:], gainMap, []byte(video("mp42", size))))
+		still := slices.Concat(plain[:2], xmp(motion, item), plain[2:], gainMap)
+		_, stored := store(t, append(still, video("mp42", size)...))
 		requireOnly(t, stored, motion, item, boost, frames, "colours")
 
 		_, stored = store(t, append(sample(t, "heic"), boxOf("mpvd", video("mp42", size))...))
@@ -71,7 +72,8 @@ func TestAPhotoLosesItsPlaceAndKeepsItsMotionAndHDR(t *testing.T) {
 func TestAPhotoOfAnIPhoneKeepsHowBrightItIs(t *testing.T) {
 	t.Parallel()
 	const values = "headroomthe gain"
-	note := appendList([]byte("Apple iOS\x00\x00\x01MM"), entry{1, 2, 19, 72}, entry{33, 10, 1, 56}, entry{48, 10, 1, 64})
+	note := appendList([]byte("Apple iOS\x00\x00\x01MM"),
+		entry{1, 2, 19, 72}, entry{33, 10, 1, 56}, entry{48, 10, 1, 64})
 	exif := slices.Concat([]byte(exifHeader), make([]byte, 60), note, []byte(values+secret))
 	plain := photo(t)
 	_, stored := store(t, slices.Concat(plain[:2], segment(0xe1, exif), plain[2:]))

@@ -116,14 +116,15 @@ func (t *Tools) addComment(ctx context.Context, actor note.Actor, in commentInpu
 	case in.Thread != "" && !param.Canonical(in.Thread):
 		return commented{}, thread.ErrNoThread()
 	case in.Thread != "":
-		got, err := t.Threads.Reply(ctx, actor, id, thread.ID(in.Thread), thread.CommentID(uuid.NewString()), in.Text)
+		comment := thread.CommentID(uuid.NewString())
+		got, err := t.Threads.Reply(ctx, actor, id, thread.ID(in.Thread), comment, thread.Text{Body: in.Text})
 		return commented{got.ID}, err
 	case in.Quote != "":
 		if anchor, err = t.Rewrite.Anchor(ctx, actor, id, in.Quote); err != nil {
 			return commented{}, err
 		}
 	}
-	got, err := t.Threads.Start(ctx, actor, id, thread.ID(uuid.NewString()), anchor, in.Text)
+	got, err := t.Threads.Start(ctx, actor, id, thread.ID(uuid.NewString()), anchor, thread.Text{Body: in.Text})
 	return commented{got.ID}, err
 }
 

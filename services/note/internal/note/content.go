@@ -34,6 +34,8 @@ type CreateParams struct {
 	CreatedAt, UpdatedAt time.Time `json:",omitzero"`
 	// Imported means that the mentions in the body notify nobody.
 	Imported bool `json:"-"`
+	// Draft means that its source did not publish it.
+	Draft bool `json:"-"`
 }
 
 // Edit contains the new values of a change. nil keeps the current value.

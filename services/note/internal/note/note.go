@@ -96,6 +96,8 @@ type Access struct {
 	Parent ID
 	// Restricted means that the note takes no role from above, except the owner's.
 	Restricted bool
+	// Draft means that visitors get neither the note nor those below it.
+	Draft bool
 	// HasChildren counts only those that the viewer sees.
 	HasChildren bool
 	// Names; empty if this service does not know them.

@@ -59,7 +59,8 @@ func selectLinked() string {
 	return `-- SELECT notes
 select n.* from unnest((select :'ids'::uuid[])) i (id),
 	lateral (select id, title from notes where own(workspace_id) and id = i.id and trashed_at is null offset 0) n
-where exists (select from (` + access.Sources("i.id") + `) s where s.note_id = :'top')`
+where exists (select from (` + access.Sources("i.id") + `) s where s.note_id = :'top') and not ` +
+		access.InDraft("i.id")
 }
 
 func scanTitle(s postgres.Scanner) (t Title, err error) { return t, s.Scan(&t.ID, &t.Title) }

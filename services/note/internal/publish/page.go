@@ -3,6 +3,8 @@
 //
 // It guarantees:
 //   - A link works as long as its creator may share its note. It ends at restricted notes and at the trash.
+//   - No link shows a draft or a note below one, not even a link of that note.
+//   - Visitors read only the comments whose authors knew it.
 //   - A page has no properties, nothing that may be meant as front matter, and no settings of views.
 //   - Files, linked notes and quotes are those of the published text, not of the stored one.
 //   - The hits of a search, their order and their excerpts depend only on published titles and texts.
@@ -40,6 +42,8 @@ type Link struct {
 	// WithBelow means that it also shows the notes below.
 	WithBelow   bool
 	WithThreads bool
+	// CreatedAt is zero if it is not known.
+	CreatedAt time.Time
 }
 
 // Page is the published form of a note.
@@ -97,12 +101,14 @@ func (s Pages) check(ctx context.Context, link Link, id note.ID) error {
 }
 
 func (l Link) reaches(tx *gorm.DB, id note.ID) error {
-	if id == l.Note {
-		return nil
-	}
 	path, err := access.ReadPath(tx, id)
-	if err != nil || !l.WithBelow || !path.Open().Has(l.Note) {
+	switch {
+	case err != nil || !path.Publishing().Has(l.Note):
 		return cmp.Or(err, note.ErrNotFound())
+	case id == l.Note:
+		return nil
+	case !l.WithBelow:
+		return note.ErrNotFound()
 	}
 	return access.Check(tx, l.Creator, l.Note, note.ToShare)
 }

@@ -2,6 +2,7 @@ package publish
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -41,17 +42,19 @@ func (s Pages) AddComment(ctx context.Context, link Link, id note.ID, c CommentP
 	}
 	visitor := link.Creator
 	visitor.Guest = &c.Author
-	threads := thread.Threads{DB: s.DB, IsPublic: public.shows}
+	isPublic := func(t *thread.Thread) bool { return public.shows(t) && len(link.comments(id, t)) > 0 }
+	threads := thread.Threads{DB: s.DB, IsPublic: isPublic}
+	said := thread.Text{Body: c.Body, Public: true}
 	var t thread.Thread
 	if c.Thread == "" {
-		t, err = threads.Start(ctx, visitor, id, thread.ID(c.ID), nil, c.Body)
+		t, err = threads.Start(ctx, visitor, id, thread.ID(c.ID), nil, said)
 	} else {
-		t, err = threads.Reply(ctx, visitor, id, c.Thread, c.ID, c.Body)
+		t, err = threads.Reply(ctx, visitor, id, c.Thread, c.ID, said)
 	}
 	if err != nil {
 		return Thread{}, err
 	}
-	return public.thread(&t), nil
+	return public.thread(&t, link.comments(id, &t)), nil
 }
 
 func (s Pages) threads(ctx context.Context, link Link, id note.ID, public text) (shown []Thread, err error) {
@@ -66,11 +69,22 @@ func (s Pages) threads(ctx context.Context, link Link, id note.ID, public text) 
 		return nil, err
 	}
 	for _, t := range all {
-		if public.shows(&t) {
-			shown = append(shown, public.thread(&t))
+		if comments := link.comments(id, &t); len(comments) > 0 && public.shows(&t) {
+			shown = append(shown, public.thread(&t, comments))
 		}
 	}
 	return shown, nil
+}
+
+// comments returns the comments of a thread in a note whose authors knew that visitors read them.
+func (l Link) comments(in note.ID, t *thread.Thread) []thread.Comment {
+	return slices.DeleteFunc(slices.Clone(t.Comments), func(c thread.Comment) bool {
+		if c.Public != nil {
+			return !*c.Public
+		}
+		// Nobody asked its author. A link above does not count: the note may have been moved below it since.
+		return in != l.Note || l.CreatedAt.IsZero() || !l.CreatedAt.Before(c.CreatedAt)
+	})
 }
 
 func (p text) shows(t *thread.Thread) bool {
@@ -90,12 +104,12 @@ func (p text) mayBeInFrontMatter(a *thread.Anchor) bool {
 	return a != nil && (a.From < p.start || a.Gone && a.From == p.start)
 }
 
-func (p text) thread(t *thread.Thread) Thread {
+func (p text) thread(t *thread.Thread, comments []thread.Comment) Thread {
 	shown := Thread{ID: t.ID}
 	if strings.Contains(p.markdown, t.Quote) {
 		shown.Quote = t.Quote
 	}
-	for _, c := range t.Comments {
+	for _, c := range comments {
 		shown.Comments = append(shown.Comments, Comment{
 			ID: c.ID, Author: t.AuthorOf(c), Body: c.Body, ByVisitor: c.Guest != "", CreatedAt: c.CreatedAt,
 		})

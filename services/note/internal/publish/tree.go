@@ -46,6 +46,9 @@ select id, title, updated_at, parent, false from (select * from tree limit :'lim
 // List returns the notes of a link in the order of reading.
 func (s Pages) List(ctx context.Context, link Link) (List, error) {
 	return postgres.Get(ctx, s.DB, link.Creator.Workspace, func(tx *gorm.DB) (List, error) {
+		if err := link.reaches(tx, link.Note); err != nil {
+			return List{}, err
+		}
 		if err := access.Check(tx, link.Creator, link.Note, note.ToShare); err != nil {
 			return List{}, err
 		}

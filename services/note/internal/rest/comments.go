@@ -20,7 +20,8 @@ func (a *API) CreateComment(ctx context.Context, r noterest.CreateCommentRequest
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.Threads.Reply(ctx, actor, id, threadID, thread.CommentID(comment), r.Body.Body)
+	text := thread.Text{Body: r.Body.Body, Public: valueOf(r.Body.Public)}
+	t, err := a.Threads.Reply(ctx, actor, id, threadID, thread.CommentID(comment), text)
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +37,8 @@ func (a *API) UpdateComment(ctx context.Context, r noterest.UpdateCommentRequest
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.Threads.EditComment(ctx, actor, id, threadID, thread.CommentID(r.CommentId), r.Body.Body)
+	text := thread.Text{Body: r.Body.Body, Public: valueOf(r.Body.Public)}
+	t, err := a.Threads.EditComment(ctx, actor, id, threadID, thread.CommentID(r.CommentId), text)
 	if err != nil {
 		return nil, err
 	}
@@ -73,6 +75,7 @@ func (a *API) React(ctx context.Context, r noterest.ReactRequestObject) (noteres
 func commentJSON(c thread.Comment, author string) noterest.Comment {
 	comment := noterest.Comment{
 		Id: string(c.ID), Author: writer(c.Author, author, c.Assistant), Body: c.Body, CreatedAt: c.CreatedAt, EditedAt: when(c.EditedAt),
+		Public: c.Public,
 		Reactions: each(c.Reactions, func(r thread.Reaction) noterest.Reaction {
 			return noterest.Reaction{Emoji: r.Emoji, UserIds: each(r.By, func(p note.PersonID) string { return string(p) })}
 		}),

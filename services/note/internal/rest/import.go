@@ -51,6 +51,7 @@ func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.Ne
 
 func withExtras(params note.CreateParams, extras *noterest.NoteExtras) imports.Note {
 	given := valueOf(extras)
+	params.Draft = valueOf(given.Draft)
 	return imports.Note{
 		CreateParams: params,
 		Marks:        note.Marks{Pinned: valueOf(given.Pinned), Archived: valueOf(given.Archived)},

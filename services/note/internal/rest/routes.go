@@ -27,6 +27,7 @@ const (
 //	GET  /api/v1/notes/{id}           PATCH | DELETE                    POST /api/v1/notes/{id}/restore
 //	PUT | DELETE /api/v1/notes/{id}/pin                                 PUT | DELETE /api/v1/notes/{id}/archive
 //	POST /api/v1/notes/{id}/move      PUT | DELETE …/restricted         GET …/path, …/public, POST …/duplicate
+//	DELETE /api/v1/notes/{id}/draft
 //	GET  /api/v1/notes/{id}/shares    PUT | DELETE /api/v1/notes/{id}/shares/{userId}
 //	PUT  /api/v1/notes/{id}/owner
 //	GET  /api/v1/notes/{id}/groups    PUT | DELETE /api/v1/notes/{id}/groups/{groupId}

@@ -61,7 +61,7 @@ func (a *API) startThread(ctx context.Context, actor note.Actor, id note.ID, thr
 	}
 	switch {
 	case given.Replacement == nil:
-		return a.Threads.Start(ctx, actor, id, threadID, at, body)
+		return a.Threads.Start(ctx, actor, id, threadID, at, thread.Text{Body: body, Public: valueOf(given.Public)})
 	case at == nil:
 		return thread.Thread{}, errs.Invalid("invalid-anchor", "A suggestion needs an anchor.").WithField("anchor")
 	}

@@ -83,6 +83,18 @@ func (a *API) UnrestrictNote(ctx context.Context, r noterest.UnrestrictNoteReque
 	return noterest.UnrestrictNote204Response{}, a.mark(ctx, r.Id, a.Trees.Restrict, false)
 }
 
+// ClearDraft is DELETE /api/v1/notes/{id}/draft.
+func (a *API) ClearDraft(
+	ctx context.Context, r noterest.ClearDraftRequestObject,
+) (noterest.ClearDraftResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	id, err := param.NoteID(r.Id)
+	if err != nil {
+		return nil, err
+	}
+	return noterest.ClearDraft204Response{}, a.Trees.ClearDraft(ctx, actor, id)
+}
+
 // GetPath is GET /api/v1/notes/{id}/path.
 func (a *API) GetPath(ctx context.Context, r noterest.GetPathRequestObject) (noterest.GetPathResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
@@ -113,12 +125,23 @@ func (a *API) GetPublic(ctx context.Context, r noterest.GetPublicRequestObject) 
 		}
 		response.Below = &below
 	}
+	if valueOf(r.Params.Comments) {
+		comments, err := a.Trees.PublishesComments(ctx, actor, id)
+		if err != nil {
+			return nil, err
+		}
+		response.Comments = &comments
+	}
 	if valueOf(r.Params.Withheld) {
 		withheld, err := a.Pages.Withheld(ctx, actor, id)
 		if err != nil {
 			return nil, err
 		}
-		response.Withheld = &noterest.Withheld{Section: withheld.Section, Rows: withheld.Rows}
+		inDraft, err := a.Trees.InDraft(ctx, actor, id)
+		if err != nil {
+			return nil, err
+		}
+		response.Withheld = &noterest.Withheld{Section: withheld.Section, Rows: withheld.Rows, Draft: ifTrue(inDraft)}
 	}
 	return response, nil
 }

@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/tree"
 )
 
 // Directory implements share.Users, webhook.Users and tree.Links with calls to the user service.
@@ -63,7 +64,7 @@ func (d Directory) Paused(ctx context.Context, workspace note.WorkspaceID, id no
 // Publishers implements tree.Links.
 func (d Directory) Publishers(
 	ctx context.Context, workspace note.WorkspaceID, ids []string, itself note.ID,
-) (map[note.ID][]note.PersonID, error) {
+) ([]tree.Link, error) {
 	req := &userv1.ListPublishersRequest{WorkspaceId: string(workspace), NoteIds: ids, Itself: string(itself)}
 	res, err := d.client.ListPublishers(ctx, connect.NewRequest(req))
 	if err != nil {
@@ -72,9 +73,11 @@ func (d Directory) Publishers(
 	if res.Msg.GetItself() != string(itself) { // a user service of 0.7.0 has left out its links
 		return nil, errs.Unavailable("upstream-unavailable", "Noteworks is being upgraded. Please try again.")
 	}
-	all := map[note.ID][]note.PersonID{}
+	var all []tree.Link
 	for _, p := range res.Msg.GetPublishers() {
-		all[note.ID(p.GetNoteId())] = append(all[note.ID(p.GetNoteId())], note.PersonID(p.GetUserId()))
+		all = append(all, tree.Link{
+			Note: note.ID(p.GetNoteId()), Creator: note.PersonID(p.GetUserId()), WithComments: p.GetWithComments(),
+		})
 	}
 	return all, nil
 }

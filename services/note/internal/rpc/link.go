@@ -5,6 +5,7 @@ import (
 	"context"
 	"math"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"connectrpc.com/connect"
@@ -62,9 +63,12 @@ func (l links) ListReaders(ctx context.Context, req *connect.Request[notev1.List
 	if err != nil {
 		return nil, err
 	}
-	readers := &notev1.Readers{}
+	readers := &notev1.Readers{Present: len(may) > 0}
 	if len(may) == 0 {
 		in, id := note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId())
+		if readers.Present, err = l.notes.IsPresent(ctx, in, id); err != nil {
+			return nil, err
+		}
 		if readers.Deleted, err = l.notes.IsDeleted(ctx, in, id); err != nil {
 			return nil, err
 		}
@@ -111,6 +115,14 @@ func linkOf(m linkRequest) (publish.Link, error) {
 	}
 	creator := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}
 	return publish.Link{Creator: creator, Note: note.ID(top), WithBelow: m.GetTopId() != ""}, nil
+}
+
+// timeOf returns the zero time for nil.
+func timeOf(t *timestamppb.Timestamp) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return t.AsTime()
 }
 
 func titleMessages(titles []publish.Title) (all []*notev1.SharedTitle) {
@@ -163,7 +175,7 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 	if err != nil {
 		return nil, err
 	}
-	link.WithThreads = req.Msg.GetWithThreads()
+	link.WithThreads, link.CreatedAt = req.Msg.GetWithThreads(), timeOf(req.Msg.GetLinkCreatedAt())
 	page, err := l.pages.Read(ctx, link, note.ID(req.Msg.GetNoteId()))
 	if err != nil {
 		return nil, err
@@ -219,6 +231,7 @@ func (l links) AddGuestComment(ctx context.Context, req *connect.Request[notev1.
 	case !canonical(m.GetCommentId()) || !canonical(m.GetLinkId()) || m.GetName() == "":
 		return nil, errs.Invalid("invalid-id", "A new comment has an id, a link and the name of its author.")
 	}
+	link.CreatedAt = timeOf(m.GetLinkCreatedAt())
 	t, err := l.pages.AddComment(ctx, link, note.ID(m.GetNoteId()), publish.CommentParams{
 		Author: note.Guest{Link: note.PersonID(m.GetLinkId()), Name: m.GetName()},
 		Thread: thread.ID(m.GetThreadId()), ID: thread.CommentID(m.GetCommentId()), Body: m.GetBody(),

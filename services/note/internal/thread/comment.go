@@ -31,6 +31,16 @@ type Comment struct {
 	EditedAt  time.Time     `json:"edited,omitzero"`
 	Reactions []Reaction    `json:"reactions,omitempty"`
 	Subject   Subject       `json:"subject,omitempty"`
+	// Public says whether its author lets visitors read it. It is nil for a comment of 0.8.0 or earlier, and is
+	// stored in a column of its own.
+	Public *bool `json:"-"`
+}
+
+// Text is what a request writes into a comment.
+type Text struct {
+	Body string
+	// Public means that the author lets visitors read it.
+	Public bool
 }
 
 // Reaction is an emoji with the people who chose it, in that order.
@@ -40,8 +50,9 @@ type Reaction struct {
 }
 
 // newComment returns a new comment of the actor.
-func newComment(a note.Actor, id CommentID, body string, now time.Time) Comment {
-	c := Comment{ID: id, Author: a.Person, Assistant: a.Assistant, Body: body, CreatedAt: now}
+func newComment(a note.Actor, id CommentID, text Text, now time.Time) Comment {
+	c := Comment{ID: id, Author: a.Person, Assistant: a.Assistant, Body: text.Body, CreatedAt: now}
+	c.Public = &text.Public
 	if a.Guest != nil {
 		c.Author, c.Guest = a.Guest.Link, a.Guest.Name
 	}
@@ -109,17 +120,17 @@ func (c *Comment) repeats(a *note.Access) error {
 func (t *Thread) Repeats(a *note.Access) error { return t.Comments[0].repeats(a) }
 
 // edit changes a comment of the viewer. It returns false if there is nothing to do.
-func (t *Thread) edit(a *note.Access, id CommentID, body string, now time.Time) (bool, error) {
+func (t *Thread) edit(a *note.Access, id CommentID, text Text, now time.Time) (bool, error) {
 	c := t.comment(id)
 	switch {
 	case c == nil:
 		return false, errNoComment()
 	case c.Author != a.Viewer:
 		return false, errs.Forbidden("not-author", "Only the person who wrote a comment can change it.")
-	case c.Body == body:
+	case c.Body == text.Body && c.Public != nil && *c.Public == text.Public:
 		return false, nil
 	}
-	c.Body, c.EditedAt = body, now
+	c.Body, c.Public, c.EditedAt = text.Body, &text.Public, now
 	t.setSubject(t.nextSubject(a.Body))
 	return true, nil
 }

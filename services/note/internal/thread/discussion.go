@@ -65,23 +65,26 @@ func (s Threads) Get(ctx context.Context, actor note.Actor, id note.ID, thread I
 // Start saves a thread with its first comment, which gets the same id. Without an anchor it is about the
 // whole note. The anchor may be of an earlier version; the result has the present one, and the quote. A
 // second call with the same id returns the thread as it is.
-func (s Threads) Start(ctx context.Context, actor note.Actor, id note.ID, thread ID, anchor *Anchor, body string) (Thread, error) {
-	if err := checkComment(body); err != nil {
+func (s Threads) Start(
+	ctx context.Context, actor note.Actor, id note.ID, thread ID, anchor *Anchor, text Text,
+) (Thread, error) {
+	if err := checkComment(text.Body); err != nil {
 		return Thread{}, err
 	}
 	if anchor != nil && (anchor.From < 0 || anchor.To <= anchor.From) {
 		return Thread{}, errInvalidAnchor()
 	}
-	all, err := s.startAll(ctx, actor, id, []Thread{s.newThread(actor, thread, anchor, body)})
+	all, err := s.startAll(ctx, actor, id, []Thread{s.newThread(actor, thread, anchor, text)})
 	if err != nil {
 		return Thread{}, err
 	}
 	return all[0], nil
 }
 
-func (s Threads) newThread(actor note.Actor, id ID, anchor *Anchor, body string) Thread {
+func (s Threads) newThread(actor note.Actor, id ID, anchor *Anchor, text Text) Thread {
 	now := s.DB.Now()
-	return Thread{ID: id, Revision: 1, Anchor: anchor, Comments: []Comment{newComment(actor, CommentID(id), body, now)}, CreatedAt: now}
+	first := newComment(actor, CommentID(id), text, now)
+	return Thread{ID: id, Revision: 1, Anchor: anchor, Comments: []Comment{first}, CreatedAt: now}
 }
 
 // startAll saves all new threads or none. Only the first one notifies people.
@@ -133,12 +136,14 @@ func startOne(tx *gorm.DB, in note.WorkspaceID, n *note.Access, t *Thread) (noth
 }
 
 // Reply adds a comment to a thread, and reopens it. A second call with the same id changes nothing.
-func (s Threads) Reply(ctx context.Context, actor note.Actor, id note.ID, thread ID, comment CommentID, body string) (Thread, error) {
-	if err := checkComment(body); err != nil {
+func (s Threads) Reply(
+	ctx context.Context, actor note.Actor, id note.ID, thread ID, comment CommentID, text Text,
+) (Thread, error) {
+	if err := checkComment(text.Body); err != nil {
 		return Thread{}, err
 	}
 	return s.update(ctx, actor, id, thread, func(a *note.Access, t *Thread) (bool, error) {
-		return t.reply(a, newComment(actor, comment, body, s.DB.Now()))
+		return t.reply(a, newComment(actor, comment, text, s.DB.Now()))
 	})
 }
 
@@ -160,11 +165,15 @@ func (s Threads) Delete(ctx context.Context, actor note.Actor, id note.ID, threa
 }
 
 // EditComment changes the text of the actor's own comment.
-func (s Threads) EditComment(ctx context.Context, actor note.Actor, id note.ID, thread ID, comment CommentID, body string) (Thread, error) {
-	if err := checkComment(body); err != nil {
+func (s Threads) EditComment(
+	ctx context.Context, actor note.Actor, id note.ID, thread ID, comment CommentID, text Text,
+) (Thread, error) {
+	if err := checkComment(text.Body); err != nil {
 		return Thread{}, err
 	}
-	return s.update(ctx, actor, id, thread, func(a *note.Access, t *Thread) (bool, error) { return t.edit(a, comment, body, s.DB.Now()) })
+	return s.update(ctx, actor, id, thread, func(a *note.Access, t *Thread) (bool, error) {
+		return t.edit(a, comment, text, s.DB.Now())
+	})
 }
 
 // DeleteComment deletes a comment, and the thread with its last one.
@@ -256,8 +265,10 @@ func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t 
 		}
 	}
 	err := tx.Clauses(clause.OnConflict{
-		Columns:   []clause.Column{{Name: "workspace_id"}, {Name: "note_id"}, {Name: "id"}},
-		DoUpdates: clause.AssignmentColumns([]string{"revision", "comments", "resolved_at", "resolved_by", "suggestion"}),
+		Columns: []clause.Column{{Name: "workspace_id"}, {Name: "note_id"}, {Name: "id"}},
+		DoUpdates: clause.AssignmentColumns([]string{
+			"revision", "comments", "public_comments", "resolved_at", "resolved_by", "suggestion",
+		}),
 	}).Create(r).Error
 	if err != nil {
 		return change.Discussed{}, fmt.Errorf("save thread %s: %w", t.ID, err)

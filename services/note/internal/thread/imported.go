@@ -52,7 +52,7 @@ func (from Imported) thread(actor note.Actor, now time.Time) (Thread, error) {
 		if err := checkComment(text); err != nil {
 			return t, err
 		}
-		t.Comments = append(t.Comments, newComment(actor, CommentID(uuid.NewString()), text, now))
+		t.Comments = append(t.Comments, newComment(actor, CommentID(uuid.NewString()), Text{Body: text}, now))
 	}
 	t.ID = ID(t.Comments[0].ID)
 	t.setSubject(Withheld)

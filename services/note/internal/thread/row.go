@@ -28,6 +28,7 @@ type row struct {
 	AnchorGone, AnchorVacant            bool
 	AnchorWords                         string
 	Comments                            string  // JSON
+	PublicComments                      string  // JSON: Comment.Public by the ids of comments
 	Suggestion                          *string // JSON
 	CreatedAt                           time.Time
 	ResolvedAt                          sql.NullTime
@@ -42,6 +43,13 @@ func rowOf(in note.WorkspaceID, id note.ID, t *Thread) *row {
 		WorkspaceID: in, NoteID: id, ID: t.ID, Revision: t.Revision, Quote: t.Quote, Comments: postgres.JSON(t.Comments),
 		CreatedAt: t.CreatedAt, ResolvedAt: postgres.NullTime(t.ResolvedAt), ResolvedBy: postgres.NullID(t.ResolvedBy),
 	}
+	public := map[CommentID]bool{}
+	for _, c := range t.Comments {
+		if c.Public != nil {
+			public[c.ID] = *c.Public
+		}
+	}
+	r.PublicComments = postgres.JSON(public)
 	if t.Suggestion != nil {
 		r.Suggestion = new(postgres.JSON(t.Suggestion))
 	}
@@ -69,6 +77,13 @@ func load(tx *gorm.DB, id note.ID, thread ID) ([]Thread, error) {
 		}
 		if err := json.Unmarshal([]byte(r.Comments), &t.Comments); err != nil {
 			return nil, fmt.Errorf("comments of thread %s: %w", r.ID, err)
+		}
+		var public map[CommentID]*bool
+		if err := json.Unmarshal([]byte(r.PublicComments), &public); err != nil {
+			return nil, fmt.Errorf("public comments of thread %s: %w", r.ID, err)
+		}
+		for j, c := range t.Comments {
+			t.Comments[j].Public = public[c.ID]
 		}
 		if r.Suggestion != nil {
 			if err := json.Unmarshal([]byte(*r.Suggestion), &t.Suggestion); err != nil {
@@ -152,7 +167,7 @@ func threadForEvent(t *Thread) *notev1.Thread {
 	for _, c := range t.Comments {
 		one := &notev1.Thread_Comment{
 			Id: string(c.ID), AuthorId: string(c.Author), AuthorName: t.AuthorOf(c), Guest: c.Guest != "", Assistant: c.Assistant, Body: c.Body,
-			CreatedAt: timestamppb.New(c.CreatedAt), EditedAt: timestamp(c.EditedAt),
+			CreatedAt: timestamppb.New(c.CreatedAt), EditedAt: timestamp(c.EditedAt), Public: c.Public,
 		}
 		for _, r := range c.Reactions {
 			one.Reactions = append(one.Reactions, &notev1.Thread_Reaction{Emoji: r.Emoji, UserIds: postgres.IDs(r.By)})

@@ -121,7 +121,7 @@ func (s Threads) newSuggestions(actor note.Actor, text string, version int32, pr
 		if !whole {
 			return nil, errInvalidAnchor()
 		}
-		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, p.Body)
+		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, Text{Body: p.Body})
 		threads[i].Quote = note.Beginning(words, maxQuote)
 		threads[i].Suggestion = &Suggestion{
 			Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Links: p.Links,

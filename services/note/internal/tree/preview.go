@@ -39,9 +39,13 @@ func (t Trees) Preview(ctx context.Context, actor note.Actor, id note.ID, to Tar
 		if err != nil {
 			return nil, err
 		}
-		if entered = nil; to.Parent != "" && !at.Restricted {
-			entered = access.IDs(slices.DeleteFunc(slices.Clone(b.Paths[1].Open()), func(above access.Place) bool { return b.Paths[0].Open().Has(above.ID) }))
+		after := access.Path{at}
+		if to.Parent != "" {
+			after = append(after, b.Paths[1]...)
 		}
+		before := b.Paths[0].Publishing()
+		wasPublishing := func(p access.Place) bool { return before.Has(p.ID) }
+		entered = access.IDs(slices.DeleteFunc(after.Publishing(), wasPublishing))
 		p.Owner = owner
 		names, err := directory.Names(tx, owner)
 		if err != nil {
@@ -54,7 +58,11 @@ func (t Trees) Preview(ctx context.Context, actor note.Actor, id note.ID, to Tar
 	if err != nil {
 		return p, err
 	}
-	p.Public, err = t.anyPublished(ctx, actor.Workspace, entered, "")
+	var itself note.ID
+	if slices.Contains(entered, string(id)) { // it leaves a draft
+		itself = id
+	}
+	p.Public, err = t.anyPublished(ctx, actor.Workspace, entered, itself)
 	return p, err
 }
 

@@ -101,7 +101,8 @@ func (c *creation) decide(got *locked, p *plan) error {
 		OwnerName: c.authorName, UpdatedByName: c.authorName, ViewerName: c.authorName, CreatedByName: c.authorName,
 	}
 	got.origin.source = c.source
-	got.place = access.Place{ID: c.note.ID, Scope: c.note.ID, Position: c.at.Position}
+	got.place = access.Place{ID: c.note.ID, Scope: c.note.ID, Position: c.at.Position, Draft: c.at.Draft}
+	got.Draft = c.at.Draft
 	if c.above != nil {
 		got.below(c.above, c.at.Restricted)
 	}
@@ -199,6 +200,7 @@ func (q *Queue) newCreation(actor note.Actor, d note.CreateParams, key string) (
 		return nil, err
 	}
 	c := &creation{actor: actor, source: d.Template, imported: d.Imported, at: access.Place{Position: q.db.Now().UnixMicro()}}
+	c.at.Draft = d.Draft
 	if key != "" {
 		c.once = once{Key: key, Hash: sha256.Sum256([]byte(postgres.JSON(d))), At: q.db.Now()}
 	}

@@ -27,7 +27,8 @@ type Copy struct {
 
 // Duplicate copies a note with its files, but without shares, comments and history. The copy follows the note if
 // the actor is an editor of the parent, and otherwise is their own at the top. Copies of restricted notes are
-// restricted, and links between the notes lead to the copies. An id that is taken counts as in Create.
+// restricted, those of drafts are drafts, and links between the notes lead to the copies. An id that is taken counts
+// as in Create.
 func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how Copy) (note.Access, error) {
 	if _, err := (note.Edit{Title: how.Title}).Clean(); err != nil {
 		return note.Access{}, err
@@ -78,6 +79,8 @@ func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, i
 	if first.above == nil && first.actor.Restrictions.Below != "" {
 		return nil, note.ErrOutside()
 	}
+	// A copy at the top has left the drafts above its original.
+	first.at.Draft = paths[0][0].Draft || first.above == nil && paths[0].HasDraft()
 	p := &plan{workspace: first.actor.Workspace, cause: ctx}
 	got, err := p.addCopies(*first, originals)
 	if err != nil {
@@ -121,14 +124,17 @@ func readOriginals(tx *gorm.DB, actor note.Actor, id note.ID, below bool) ([]ori
 	)
 	err := postgres.Each(tx, func(s postgres.Scanner) error {
 		var o original
-		if err := s.Scan(&o.ID, &o.Parent, &o.position, &o.restricted, &o.Title, &o.Body, (*postgres.Texts)(&o.Tags)); err != nil {
+		err := s.Scan(&o.ID, &o.Parent, &o.position, &o.restricted, &o.Draft,
+			&o.Title, &o.Body, (*postgres.Texts)(&o.Tags))
+		if err != nil {
 			return fmt.Errorf("read note %s: %w", id, err)
 		}
 		if all, bytes = append(all, o), bytes+len(o.Body); len(all) > maxCopies || bytes > maxCopiedBytes {
 			return errs.Conflict("too-much-to-copy", "At most %d notes with %d MiB of text are duplicated at once.", maxCopies, maxCopiedBytes>>20)
 		}
 		return nil
-	}, `select p.note_id, coalesce(p.parent_id::text, ''), p.position, p.restricted, n.*
+	}, `select p.note_id, coalesce(p.parent_id::text, ''), p.position, p.restricted,
+	(select draft from places where own(workspace_id) and note_id = p.note_id), n.*
 from (`+access.Below("$1", "$2")+` limit case when not $3 then 1 end) p,
 	lateral (select title, body, tags from notes
 		where own(workspace_id) and id = p.note_id and trashed_at is null offset 0) n
@@ -165,7 +171,8 @@ func (p *plan) addCopies(first creation, originals []original) (*locked, error) 
 	for i, o := range originals {
 		c := first
 		if i > 0 {
-			c.above, c.at = copies[o.Parent], access.Place{Position: o.position, Restricted: o.restricted}
+			c.above = copies[o.Parent]
+			c.at = access.Place{Position: o.position, Restricted: o.restricted, Draft: o.Draft}
 		}
 		c.source, c.note.ID, c.note.Title, c.note.Tags = o.ID, ids[o.ID], o.Title, o.Tags
 		c.note.Body = linkToCopies(o.Body, ids)

@@ -86,6 +86,11 @@ func Publish(tx *gorm.DB, db *postgres.DB, in tenant.ID, events ...Event) error 
 		if err != nil {
 			return fmt.Errorf("revoke after %T: %w", events[0], err)
 		}
+		if follows.checksLinks {
+			if err := AddCheckLinks(tx, groupDelay); err != nil {
+				return err
+			}
+		}
 		if follows.mail != nil {
 			if err := mail.Add(tx, db, in, *follows.mail); err != nil {
 				return err

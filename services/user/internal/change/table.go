@@ -21,6 +21,8 @@ type effects struct {
 	audit   []audit.Entry
 	mail    *mail.Message
 	revoke  revocation
+	// checksLinks means that people may have lost roles in notes.
+	checksLinks bool
 }
 
 // effectsOf is the table. docs/administer/people.md shows its revocations, and a test holds the two together.
@@ -149,7 +151,9 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 	// Groups and the workspace.
 	case GroupSaved:
 		f.publish, f.audit = groupUpdates(e), groupEntries(e)
+		f.checksLinks = len(e.Removed) > 0
 	case GroupDeleted:
+		f.checksLinks = true
 		f.publishes(&userv1.GroupDeleted{GroupId: e.Group})
 		f.records(audit.GroupDeleted, audit.Group, e.Group).ObjectName = string(e.Name)
 	case WorkspaceApplied:

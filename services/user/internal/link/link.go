@@ -4,6 +4,7 @@
 // It guarantees:
 //   - A link works as long as the person who created it is active and may share the note,
 //     and the workspace allows public links. The note service decides who may share.
+//   - Once that person may not share the note, the link is revoked.
 //   - A site outlives that person. It is paused until an administrator takes it over or ends it.
 //   - For readers, links that are revoked, have expired or never existed are the same.
 //   - Secrets and passwords are stored as hashes. A password is never part of an address.

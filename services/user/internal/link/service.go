@@ -24,6 +24,8 @@ import (
 type Notes interface {
 	// MayShare returns which of people see the note, and whether each of them may share it.
 	MayShare(ctx context.Context, in tenant.ID, note NoteID, people ...person.ID) (map[person.ID]bool, error)
+	// HasLost reports whether a person may not share a note that exists, and is not in the trash.
+	HasLost(ctx context.Context, in tenant.ID, note NoteID, who person.ID) (bool, error)
 	// Read returns the page of a link whose creator may share its note. Otherwise it returns ErrNoNote or
 	// errs.Forbidden.
 	Read(ctx context.Context, by Link, as Rendering) (Note, error)

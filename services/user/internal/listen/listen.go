@@ -4,6 +4,7 @@ package listen
 
 import (
 	"context"
+	"slices"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/inbox"
@@ -30,11 +31,24 @@ func RegisterAudit(in *inbox.Inbox, db *postgres.DB) {
 		if e.GetHost() != "" {
 			entry.ObjectKind, entry.ObjectID, entry.Details["host"] = audit.Person, e.GetActorId(), e.GetHost()
 		}
+		if mayTakeRole(e) {
+			if err := change.AddCheckLinks(tx.DB, 0); err != nil {
+				return err
+			}
+		}
 		if err := audit.Add(tx.DB, db, entry); err != nil || entry.Action != audit.NoteDeleted {
 			return err
 		}
 		return change.Publish(tx.DB, db, tenant.ID(tx.Event.WorkspaceID), change.NoteDeleted{Note: e.GetNoteId()})
 	})
+}
+
+// mayTakeRole reports whether somebody may no longer be an editor. Links are not checked in the trash, so a
+// restore counts.
+func mayTakeRole(e *notev1.NoteAudited) bool {
+	action := audit.Action(e.GetAction())
+	taking := []audit.Action{audit.NoteUnshared, audit.NoteMoved, audit.NoteRestricted, audit.NoteRestored}
+	return slices.Contains(taking, action) || action == audit.NoteShared && e.GetRole() != "editor"
 }
 
 // RegisterUnread reminds people of unread notifications, if the installation sends mail.

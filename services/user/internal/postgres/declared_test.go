@@ -65,7 +65,7 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"push_key":     "id key",
 		}},
 		{Is: pgtest.Derived, Why: "they run every hour", Jobs: `encrypt-factors delete-old-audit end-overdue
-			delete-expired`},
+			delete-expired check-links`},
 		{Is: pgtest.Derived, Why: "the target has announced itself", Jobs: "announce-workspace"},
 
 		{Is: pgtest.Dropped, Why: "push subscriptions and waiting push messages", Jobs: "push", Columns: columns{

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"connectrpc.com/connect"
+	"google.golang.org/protobuf/types/known/timestamppb"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
@@ -77,6 +78,18 @@ func (n *Notes) MayShare(ctx context.Context, in tenant.ID, note link.NoteID, pe
 	return may, nil
 }
 
+// HasLost implements link.Notes.
+func (n *Notes) HasLost(ctx context.Context, in tenant.ID, note link.NoteID, who person.ID) (bool, error) {
+	request := &notev1.ListReadersRequest{
+		WorkspaceId: string(in), NoteId: string(note), PersonIds: []string{string(who)},
+	}
+	res, err := n.links.ListReaders(ctx, connect.NewRequest(request))
+	if err != nil {
+		return false, err
+	}
+	return res.Msg.GetPresent() && !slices.ContainsFunc(res.Msg.GetReaders(), (*notev1.Reader).GetMayShare), nil
+}
+
 // IsDeleted implements link.Notes.
 func (n *Notes) IsDeleted(ctx context.Context, in tenant.ID, note link.NoteID) (bool, error) {
 	request := &notev1.ListReadersRequest{WorkspaceId: string(in), NoteId: string(note)}
@@ -92,7 +105,7 @@ func (n *Notes) Read(ctx context.Context, by link.Link, as link.Rendering) (link
 	ctx = rpc.WithLongerTimeout(ctx, linkTimeout)
 	res, err := n.links.GetSharedNote(ctx, connect.NewRequest(&notev1.GetSharedNoteRequest{
 		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), WithThreads: by.Role == link.Commenter,
-		Render: as.Format, Segment: as.Segment,
+		Render: as.Format, Segment: as.Segment, LinkCreatedAt: timestamppb.New(by.CreatedAt),
 	}))
 	if err != nil {
 		return link.Note{}, err
@@ -154,7 +167,7 @@ func pages(messages []*notev1.SharedPage) (all []link.Page) {
 func (n *Notes) Comment(ctx context.Context, by link.Link, c link.Comment) (link.Thread, error) {
 	res, err := n.links.AddGuestComment(ctx, connect.NewRequest(&notev1.AddGuestCommentRequest{
 		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), LinkId: string(by.ID),
-		Name: c.Name, ThreadId: c.Thread, CommentId: c.ID, Body: c.Body,
+		Name: c.Name, ThreadId: c.Thread, CommentId: c.ID, Body: c.Body, LinkCreatedAt: timestamppb.New(by.CreatedAt),
 	}))
 	if err != nil {
 		return link.Thread{}, err
@@ -222,7 +235,9 @@ func (s *directoryService) ListPublishers(ctx context.Context, req *connect.Requ
 	links, err := s.links.Below(ctx, in, notes, req.Msg.GetItself())
 	answer := &userv1.Publishers{Itself: req.Msg.GetItself()}
 	for _, l := range links {
-		answer.Publishers = append(answer.Publishers, &userv1.Publishers_Publisher{NoteId: string(l.Note), UserId: string(l.By)})
+		answer.Publishers = append(answer.Publishers, &userv1.Publishers_Publisher{
+			NoteId: string(l.Note), UserId: string(l.By), WithComments: l.Role == link.Commenter,
+		})
 	}
 	return connect.NewResponse(answer), err
 }

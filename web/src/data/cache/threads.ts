@@ -14,8 +14,12 @@ export function threadOf({ threadId = '', revision = 0, thread }: LiveData['note
     ...(replacement === undefined ? {} : { replacement, replaces, outdated, accepted }),
     ...(thread.companions ? { companions: thread.companions } : {}),
     ...(resolvedAt ? { resolvedAt, resolvedBy: { id: resolvedBy, name: resolvedByName } } : {}),
-    comments: comments.map(({ id = '', authorId = '', authorName = '', guest, assistant, body = '', createdAt = '', editedAt, reactions = [] }) => ({
+    comments: comments.map(({
+      id = '', authorId = '', authorName = '', guest, assistant, body = '', createdAt = '', editedAt, reactions = [],
+      public: isPublic,
+    }) => ({
       id,
+      ...(isPublic === undefined ? {} : { public: isPublic }),
       author: { id: authorId, name: authorName, ...(assistant ? { assistant } : {}) },
       ...(guest ? { guest } : {}),
       body,

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Globe } from '@lucide/vue'
 import { computed, nextTick, onMounted, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
 import type { Note } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
@@ -8,13 +9,15 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import { hasCommand } from '@/ui/platform'
 import { isForInputMethod } from '@/ui/inputMethod'
 import { mentionAddress } from '@/lib/markdown/links'
+import { usePublicComments } from '../sharing/public'
 import MentionBadge from './MentionBadge.vue'
 import { useMentionable } from './mentionable'
 import { wantedName, withLinks, withNames, type Mentionable } from './mentions'
 
 /**
  * `ready` says whether it can be sent, if that does not depend on the text. With `isDraft`, Esc keeps a text, and
- * is left to the panel, which closes.
+ * is left to the panel, which closes. With `isPrivate`, the text is not for visitors, also if they read comments.
+ * `send` says whether the form has said that they can read it.
  */
 const props = withDefaults(
   defineProps<{
@@ -27,14 +30,17 @@ const props = withDefaults(
     focused?: boolean
     ready?: boolean
     isDraft?: boolean
+    isPrivate?: boolean
   }>(),
   { ready: undefined, failure: undefined },
 )
 /** Markdown. The field shows names in place of links to people and groups. */
 const body = defineModel<string>({ required: true })
-const emit = defineEmits<{ send: []; cancel: [] }>()
+const emit = defineEmits<{ send: [isPublic: boolean]; cancel: [] }>()
 const field = useTemplateRef('field')
 const list = useId()
+const hint = useId()
+const isPublic = usePublicComments(() => props.note, () => !props.isPrivate)
 
 const known = new Map<string, string>()
 const text = ref(withNames(body.value, known))
@@ -87,7 +93,7 @@ function press(event: KeyboardEvent) {
 }
 const canSend = computed(() => !props.busy && (props.ready ?? body.value.trim() !== ''))
 function send() {
-  if (canSend.value) emit('send')
+  if (canSend.value) emit('send', isPublic.value)
 }
 
 onMounted(() => props.focused && field.value?.focus())
@@ -105,6 +111,7 @@ defineExpose({ focus: () => field.value?.focus() })
       dir="auto"
       :aria-label="label"
       :placeholder="label"
+      :aria-describedby="isPublic ? hint : undefined"
       :aria-controls="offered.length ? list : undefined"
       :aria-activedescendant="offered.length ? `${list}-${active}` : undefined"
       @input="typed"
@@ -124,6 +131,9 @@ defineExpose({ focus: () => field.value?.focus() })
         <span v-if="one.outside" class="text-s text-muted">{{ $t('comments.noAccess') }}</span>
       </li>
     </ul>
+    <p v-if="isPublic" :id="hint" class="flex items-center gap-1 text-s font-medium text-warn">
+      <Globe class="size-3.5 shrink-0" aria-hidden="true" />{{ $t('comments.public') }}
+    </p>
     <p v-if="waits" role="status" class="text-s text-muted">{{ $t('comments.waits') }}</p>
     <ErrorNote v-else-if="failure" :error="failure" />
     <div class="flex justify-end gap-2">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Ellipsis } from '@lucide/vue'
+import { Ellipsis, Globe } from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
 import { computed, ref } from 'vue'
 import type { Comment, Note, Thread } from '@/api/gen/note'
@@ -40,8 +40,9 @@ async function deleteOne() {
   if (failure.value) throw failure.value
 }
 
-async function save() {
-  const saved = await change((api, id) => api.changeComment(id, props.thread.id, props.comment.id, changed.value!))
+async function save(isPublic: boolean) {
+  const text = { body: changed.value!, public: isPublic || undefined }
+  const saved = await change((api, id) => api.changeComment(id, props.thread.id, props.comment.id, text))
   if (saved) changed.value = undefined
 }
 const react = (emojis: string[]) => change((api, id) => api.react(id, props.thread.id, props.comment.id, emojis))
@@ -55,6 +56,9 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
         <bdi class="truncate font-medium">{{ name }}</bdi>
         <span class="text-s text-muted"><template v-if="comment.guest">{{ $t('reader.visitor') }} · </template><TimeAgo :date="comment.createdAt" /><template v-if="comment.editedAt">, {{ $t('comments.edited') }}</template></span>
       </p>
+      <span v-if="comment.public && !comment.guest" role="img" :aria-label="$t('comments.public')" class="text-muted">
+        <Globe class="size-3.5" aria-hidden="true" />
+      </span>
       <DropdownMenuRoot v-if="canDelete" :modal="false">
         <DropdownMenuTrigger
           class="touch-square -me-1 inline-flex size-7 items-center justify-center rounded-md text-muted hover:bg-hover hover:text-text"
@@ -80,6 +84,7 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
       :note="note"
       v-model="changed"
       focused
+      :is-private="comment.public === false || thread.replacement !== undefined"
       :label="$t('comments.change')"
       :submit="$t('comments.save')"
       :busy="busy"

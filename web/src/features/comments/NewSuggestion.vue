@@ -73,6 +73,7 @@ onMounted(() => {
       :submit="$t('suggestions.suggest')"
       :ready="ready"
       is-draft
+      is-private
       :busy="actions.busy.value || lacksAnchor(draft)"
       :waits="draft.waits"
       :failure="actions.failure.value"

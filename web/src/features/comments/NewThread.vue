@@ -18,9 +18,9 @@ const body = computed({ get: () => props.draft.body, set: (text) => keep({ ...pr
 /** The server cannot find the words any more. The next attempt is about the whole note. */
 const lost = ['words-gone', 'changes-gone', 'invalid-anchor']
 
-async function send() {
+async function send(isPublic: boolean) {
   const { id, body } = props.draft
-  if (await actions.send(props.draftKey, props.draft)) comments.choose(id)
+  if (await actions.send(props.draftKey, { ...props.draft, isPublic })) comments.choose(id)
   else if (lost.includes(actions.failure.value?.code ?? '')) keep({ id: randomUUID(), body })
 }
 </script>

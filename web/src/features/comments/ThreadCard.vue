@@ -32,6 +32,8 @@ const canComment = computed(() => props.note.role !== 'viewer')
 const canEdit = computed(() => ['owner', 'editor'].includes(props.note.role))
 const canResolve = computed(() => canEdit.value || (canComment.value && props.thread.comments[0]?.author.id === account.user?.id))
 const suggests = computed(() => props.thread.replacement !== undefined)
+/** A reply in the team's own thread stays among the team. */
+const isPrivate = computed(() => suggests.value || props.thread.comments.every((one) => one.public === false))
 const pending = computed(() => isPending(props.thread))
 const words = computed(() => {
   if (pending.value) return t(props.gone ? 'suggestions.outdated' : 'suggestions.pending')
@@ -51,8 +53,8 @@ const body = computed({
   set: (text) => (draft.value = text ? { id: draft.value?.id ?? randomUUID(), body: text } : undefined),
 })
 
-async function send() {
-  if (!(await actions.send(props.thread.id, draft.value!))) return
+async function send(isPublic: boolean) {
+  if (!(await actions.send(props.thread.id, { ...draft.value!, isPublic }))) return
   replying.value = false
   card.value?.focus()
 }
@@ -146,6 +148,7 @@ watch(() => comments.active, show, { flush: 'post' })
       :note="note"
       v-model="body"
       is-draft
+      :is-private="isPrivate"
       :label="$t('comments.reply')"
       :submit="$t('comments.reply')"
       :busy="actions.busy.value"

@@ -9,12 +9,14 @@ import { useRuntime } from '@/data/runtime'
 import { type CommentDraft, isNewThread, useComments } from './store'
 
 /** Sends a comment. It may have arrived before, without an answer, and have been changed since. */
-export async function post(api: NotesApi, note: string, thread: string, { id, body, anchor, replacement }: CommentDraft): Promise<Thread> {
+export async function post(api: NotesApi, note: string, thread: string, draft: CommentDraft): Promise<Thread> {
+  const { id, body, anchor, replacement } = draft
+  const text = draft.isPublic ? { body, public: true } : { body }
   const answer = isNewThread(thread)
-    ? await api.startThread(note, { id, body: body.trim() && body, anchor, replacement })
-    : await api.reply(note, thread, { id, body })
+    ? await api.startThread(note, { id, ...text, body: body.trim() && body, anchor, replacement })
+    : await api.reply(note, thread, { id, ...text })
   const arrived = answer.comments.find((one) => one.id === id)
-  return arrived && body.trim() && arrived.body !== body ? api.changeComment(note, answer.id, id, body) : answer
+  return arrived && body.trim() && arrived.body !== body ? api.changeComment(note, answer.id, id, text) : answer
 }
 
 /** Sends the comments that wait, whenever there is a connection. */

@@ -21,6 +21,8 @@ export interface CommentDraft {
   selected?: { from: number; docLength: number }
   /** What a new thread suggests in place of `quote`. */
   replacement?: string
+  /** The form said that visitors can read it, when the person sent it. */
+  isPublic?: boolean
   /** Is sent when there is a connection. */
   waits?: boolean
 }

@@ -6,7 +6,7 @@ import { useWorkspace } from '@/data/session/workspace'
 import { isWorking, mayHaveParent } from './public'
 import { useLinks, usePublicAbove } from './queries'
 
-/** Tells the editors of a note that visitors can read it. */
+/** Tells the editors and commenters of a note that visitors can read it. */
 const props = defineProps<{ note: Note; iconOnly?: boolean }>()
 
 /** Milliseconds. No event says that a colleague has published the note. */
@@ -17,7 +17,9 @@ const above = usePublicAbove(() => props.note, isBelow, refetchInterval).data
 const workspace = useWorkspace().data
 
 const hasLink = computed(() => links.value?.some(isWorking))
-const isPublic = computed(() => !workspace.value?.publicLinksForbidden && (hasLink.value || above.value))
+const isPublic = computed(
+  () => !workspace.value?.publicLinksForbidden && !props.note.draft && (hasLink.value || above.value),
+)
 </script>
 
 <template>

@@ -13,7 +13,7 @@ const { data } = useQuery({
   queryFn: ({ signal }) => notes.withheld(props.noteId, signal),
   staleTime: 0,
 })
-const parts = computed(() => (['section', 'rows'] as const).filter((part) => data.value?.withheld?.[part]))
+const parts = computed(() => (['draft', 'section', 'rows'] as const).filter((part) => data.value?.withheld?.[part]))
 </script>
 
 <template>

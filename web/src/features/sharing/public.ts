@@ -1,6 +1,8 @@
-import { type Query, useQueryClient } from '@tanstack/vue-query'
+import { type Query, useQuery, useQueryClient } from '@tanstack/vue-query'
+import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'
 import type { Link } from '@/api/gen/user'
+import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { useWorkspace } from '@/data/session/workspace'
 
@@ -34,4 +36,16 @@ export function usePublicState() {
       }
     },
   }
+}
+
+/** Whether visitors read the public comments of a note. It is false while that is not known. */
+export function usePublicComments(note: () => Note, enabled: () => boolean) {
+  const { notes } = useRuntime()
+  const { data } = useQuery({
+    queryKey: computed(() => [...keys.publicAbove(note().id), 'comments']),
+    queryFn: ({ signal }) => notes.publicComments(note().id, signal),
+    enabled: computed(enabled),
+    staleTime: 0,
+  })
+  return computed(() => enabled() && !!data.value)
 }

@@ -1,12 +1,14 @@
 <script setup lang="ts">
 import { Globe, Lock } from '@lucide/vue'
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import { usePhone } from '@/ui/media'
 import { usePublicAbove } from '../sharing/queries'
 import { useExpanded } from './expanded'
 import { usePath } from './queries'
+
+const DraftMark = defineAsyncComponent(() => import('./DraftMark.vue'))
 
 const props = defineProps<{ note: Note }>()
 const path = usePath(() => props.note)
@@ -22,7 +24,7 @@ watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ i
 
 <template>
   <nav
-    v-if="note.parentId || note.restricted"
+    v-if="note.parentId || note.restricted || note.draft"
     class="relative mb-2 flex min-h-6 flex-wrap items-center gap-x-3 text-s text-muted"
     :aria-label="$t('tree.path')"
   >
@@ -39,6 +41,7 @@ watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ i
       </li>
     </ol>
     <span v-if="note.restricted" class="flex items-center gap-1"><Lock class="size-3.5" aria-hidden="true" />{{ $t('tree.restricted') }}</span>
+    <DraftMark v-if="note.draft" :note="note" />
     <span v-if="isPublic && note.parentId" class="flex items-center gap-1 text-warn" data-test="public">
       <Globe class="size-3.5" aria-hidden="true" />{{ $t('tree.public') }}
     </span>

@@ -125,7 +125,6 @@ function drop(event: DragEvent) {
         >
         <ImportQuestion v-model="choices.withElsewhere" question="elsewhere" :steps="steps" />
         <ImportQuestion v-model="choices.withDeleted" question="deleted" :steps="steps" />
-        <ImportQuestion v-model="choices.withUnpublished" question="unpublished" :steps="steps" />
       </div>
       <div class="flex flex-wrap gap-2">
         <AppButton v-if="counts.notes || counts.incomplete" kind="primary" @click="start">{{

@@ -62,7 +62,7 @@ export function useImporting() {
 
   /** The answers were about other notes. */
   function forgetAnswers(): void {
-    Object.assign(choices, { withElsewhere: false, withDeleted: false, withUnpublished: false })
+    Object.assign(choices, { withElsewhere: false, withDeleted: false })
   }
 
   async function read(chosen: File[], reading: Reading = {}): Promise<void> {

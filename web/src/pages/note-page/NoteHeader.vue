@@ -76,7 +76,7 @@ watch(
         {{ view?.mine.title || $t('common.untitled') }}
       </bdi>
       <div class="flex min-w-0 items-center gap-x-3" :class="showsTitle ? 'max-md:gap-x-1.5' : 'flex-wrap'">
-        <PublicMark v-if="note && canEdit" :note="note" :icon-only="phone && showsTitle" />
+        <PublicMark v-if="note && note.role !== 'viewer'" :note="note" :icon-only="phone && showsTitle" />
         <SaveState v-if="view && (canEdit || view.unsent) && (note || view.unsent)" :state="view.state" />
       </div>
     </div>

@@ -2241,7 +2241,9 @@ type Thread_Comment struct {
 	// The author has no account, and wrote it by a public link: author_id is the link's id.
 	Guest bool `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"`
 	// The author's assistant wrote it.
-	Assistant     bool `protobuf:"varint,9,opt,name=assistant,proto3" json:"assistant,omitempty"`
+	Assistant bool `protobuf:"varint,9,opt,name=assistant,proto3" json:"assistant,omitempty"`
+	// Its author lets visitors read it. Not set for a comment of 0.8.0 or earlier.
+	Public        *bool `protobuf:"varint,10,opt,name=public,proto3,oneof" json:"public,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2335,6 +2337,13 @@ func (x *Thread_Comment) GetGuest() bool {
 func (x *Thread_Comment) GetAssistant() bool {
 	if x != nil {
 		return x.Assistant
+	}
+	return false
+}
+
+func (x *Thread_Comment) GetPublic() bool {
+	if x != nil && x.Public != nil {
+		return *x.Public
 	}
 	return false
 }
@@ -2513,7 +2522,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\x12\x1a\n" +
 	"\brevision\x18\x04 \x01(\x05R\brevision\x12'\n" +
 	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\x12$\n" +
-	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\xc4\a\n" +
+	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\xec\a\n" +
 	"\x06Thread\x12\x14\n" +
 	"\x05quote\x18\x01 \x01(\tR\x05quote\x12.\n" +
 	"\x06anchor\x18\x02 \x01(\v2\x16.note.v1.Thread.AnchorR\x06anchor\x123\n" +
@@ -2539,7 +2548,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\x02to\x18\x03 \x01(\x05R\x02to\x1a;\n" +
 	"\bReaction\x12\x14\n" +
 	"\x05emoji\x18\x01 \x01(\tR\x05emoji\x12\x19\n" +
-	"\buser_ids\x18\x02 \x03(\tR\auserIds\x1a\xcb\x02\n" +
+	"\buser_ids\x18\x02 \x03(\tR\auserIds\x1a\xf3\x02\n" +
 	"\aComment\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
 	"\tauthor_id\x18\x02 \x01(\tR\bauthorId\x12\x1f\n" +
@@ -2551,7 +2560,10 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\tedited_at\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\beditedAt\x126\n" +
 	"\treactions\x18\a \x03(\v2\x18.note.v1.Thread.ReactionR\treactions\x12\x14\n" +
 	"\x05guest\x18\b \x01(\bR\x05guest\x12\x1c\n" +
-	"\tassistant\x18\t \x01(\bR\tassistantB\x0e\n" +
+	"\tassistant\x18\t \x01(\bR\tassistant\x12\x1b\n" +
+	"\x06public\x18\n" +
+	" \x01(\bH\x00R\x06public\x88\x01\x01B\t\n" +
+	"\a_publicB\x0e\n" +
 	"\f_replacement\"`\n" +
 	"\rThreadDeleted\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
@@ -2679,6 +2691,7 @@ func file_note_v1_events_proto_init() {
 	}
 	file_note_v1_events_proto_msgTypes[1].OneofWrappers = []any{}
 	file_note_v1_events_proto_msgTypes[18].OneofWrappers = []any{}
+	file_note_v1_events_proto_msgTypes[31].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

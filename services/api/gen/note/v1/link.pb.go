@@ -243,7 +243,9 @@ type Readers struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Readers []*Reader              `protobuf:"bytes,1,rep,name=readers,proto3" json:"readers,omitempty"`
 	// The note has been deleted permanently.
-	Deleted       bool `protobuf:"varint,2,opt,name=deleted,proto3" json:"deleted,omitempty"`
+	Deleted bool `protobuf:"varint,2,opt,name=deleted,proto3" json:"deleted,omitempty"`
+	// The note exists, and is not in the trash. Not set by 0.8.0 and earlier releases.
+	Present       bool `protobuf:"varint,3,opt,name=present,proto3" json:"present,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -288,6 +290,13 @@ func (x *Readers) GetReaders() []*Reader {
 func (x *Readers) GetDeleted() bool {
 	if x != nil {
 		return x.Deleted
+	}
+	return false
+}
+
+func (x *Readers) GetPresent() bool {
+	if x != nil {
+		return x.Present
 	}
 	return false
 }
@@ -357,7 +366,9 @@ type GetSharedNoteRequest struct {
 	Render string `protobuf:"bytes,6,opt,name=render,proto3" json:"render,omitempty"`
 	// The last segment of the address that a visitor of a site asks for, with its slash. Unless it is the note's
 	// present one, the text is not rendered.
-	Segment       string `protobuf:"bytes,7,opt,name=segment,proto3" json:"segment,omitempty"`
+	Segment string `protobuf:"bytes,7,opt,name=segment,proto3" json:"segment,omitempty"`
+	// With with_threads. Without it, no comments of 0.8.0 or earlier are shown.
+	LinkCreatedAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=link_created_at,json=linkCreatedAt,proto3" json:"link_created_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -439,6 +450,13 @@ func (x *GetSharedNoteRequest) GetSegment() string {
 		return x.Segment
 	}
 	return ""
+}
+
+func (x *GetSharedNoteRequest) GetLinkCreatedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.LinkCreatedAt
+	}
+	return nil
 }
 
 type ListSharedPagesRequest struct {
@@ -998,7 +1016,8 @@ type AddGuestCommentRequest struct {
 	// Markdown.
 	Body string `protobuf:"bytes,8,opt,name=body,proto3" json:"body,omitempty"`
 	// The link's note, if it also shows those below. note_id may then be one of them.
-	TopId         string `protobuf:"bytes,9,opt,name=top_id,json=topId,proto3" json:"top_id,omitempty"`
+	TopId         string                 `protobuf:"bytes,9,opt,name=top_id,json=topId,proto3" json:"top_id,omitempty"`
+	LinkCreatedAt *timestamppb.Timestamp `protobuf:"bytes,10,opt,name=link_created_at,json=linkCreatedAt,proto3" json:"link_created_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1096,6 +1115,13 @@ func (x *AddGuestCommentRequest) GetTopId() string {
 	return ""
 }
 
+func (x *AddGuestCommentRequest) GetLinkCreatedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.LinkCreatedAt
+	}
+	return nil
+}
+
 var File_note_v1_link_proto protoreflect.FileDescriptor
 
 const file_note_v1_link_proto_rawDesc = "" +
@@ -1117,13 +1143,14 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1d\n" +
 	"\n" +
-	"person_ids\x18\x03 \x03(\tR\tpersonIds\"N\n" +
+	"person_ids\x18\x03 \x03(\tR\tpersonIds\"h\n" +
 	"\aReaders\x12)\n" +
 	"\areaders\x18\x01 \x03(\v2\x0f.note.v1.ReaderR\areaders\x12\x18\n" +
-	"\adeleted\x18\x02 \x01(\bR\adeleted\"B\n" +
+	"\adeleted\x18\x02 \x01(\bR\adeleted\x12\x18\n" +
+	"\apresent\x18\x03 \x01(\bR\apresent\"B\n" +
 	"\x06Reader\x12\x1b\n" +
 	"\tperson_id\x18\x01 \x01(\tR\bpersonId\x12\x1b\n" +
-	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\xdb\x01\n" +
+	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\x9f\x02\n" +
 	"\x14GetSharedNoteRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
@@ -1131,7 +1158,8 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\fwith_threads\x18\x04 \x01(\bR\vwithThreads\x12\x15\n" +
 	"\x06top_id\x18\x05 \x01(\tR\x05topId\x12\x16\n" +
 	"\x06render\x18\x06 \x01(\tR\x06render\x12\x18\n" +
-	"\asegment\x18\a \x01(\tR\asegment\"\x9e\x01\n" +
+	"\asegment\x18\a \x01(\tR\asegment\x12B\n" +
+	"\x0flink_created_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\rlinkCreatedAt\"\x9e\x01\n" +
 	"\x16ListSharedPagesRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
@@ -1181,7 +1209,7 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\x05guest\x18\x03 \x01(\bR\x05guest\x12\x12\n" +
 	"\x04body\x18\x04 \x01(\tR\x04body\x129\n" +
 	"\n" +
-	"created_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\"\x85\x02\n" +
+	"created_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\"\xc9\x02\n" +
 	"\x16AddGuestCommentRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
@@ -1192,7 +1220,9 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\n" +
 	"comment_id\x18\a \x01(\tR\tcommentId\x12\x12\n" +
 	"\x04body\x18\b \x01(\tR\x04body\x12\x15\n" +
-	"\x06top_id\x18\t \x01(\tR\x05topId2\x81\x03\n" +
+	"\x06top_id\x18\t \x01(\tR\x05topId\x12B\n" +
+	"\x0flink_created_at\x18\n" +
+	" \x01(\v2\x1a.google.protobuf.TimestampR\rlinkCreatedAt2\x81\x03\n" +
 	"\vLinkService\x12A\n" +
 	"\vListReaders\x12\x1b.note.v1.ListReadersRequest\x1a\x10.note.v1.Readers\"\x03\x90\x02\x01\x12H\n" +
 	"\rGetSharedNote\x12\x1d.note.v1.GetSharedNoteRequest\x1a\x13.note.v1.SharedNote\"\x03\x90\x02\x01\x12M\n" +
@@ -1232,33 +1262,35 @@ var file_note_v1_link_proto_goTypes = []any{
 }
 var file_note_v1_link_proto_depIdxs = []int32{
 	4,  // 0: note.v1.Readers.readers:type_name -> note.v1.Reader
-	8,  // 1: note.v1.SharedPages.pages:type_name -> note.v1.SharedPage
-	14, // 2: note.v1.SharedPage.updated_at:type_name -> google.protobuf.Timestamp
-	14, // 3: note.v1.SharedNote.updated_at:type_name -> google.protobuf.Timestamp
-	11, // 4: note.v1.SharedNote.threads:type_name -> note.v1.SharedThread
-	10, // 5: note.v1.SharedNote.above:type_name -> note.v1.SharedTitle
-	10, // 6: note.v1.SharedNote.children:type_name -> note.v1.SharedTitle
-	10, // 7: note.v1.SharedNote.linked:type_name -> note.v1.SharedTitle
-	8,  // 8: note.v1.SharedNote.tree:type_name -> note.v1.SharedPage
-	10, // 9: note.v1.SharedNote.previous:type_name -> note.v1.SharedTitle
-	10, // 10: note.v1.SharedNote.next:type_name -> note.v1.SharedTitle
-	12, // 11: note.v1.SharedThread.comments:type_name -> note.v1.SharedComment
-	14, // 12: note.v1.SharedComment.created_at:type_name -> google.protobuf.Timestamp
-	2,  // 13: note.v1.LinkService.ListReaders:input_type -> note.v1.ListReadersRequest
-	5,  // 14: note.v1.LinkService.GetSharedNote:input_type -> note.v1.GetSharedNoteRequest
-	6,  // 15: note.v1.LinkService.ListSharedPages:input_type -> note.v1.ListSharedPagesRequest
-	0,  // 16: note.v1.LinkService.GetSharedPiece:input_type -> note.v1.GetSharedPieceRequest
-	13, // 17: note.v1.LinkService.AddGuestComment:input_type -> note.v1.AddGuestCommentRequest
-	3,  // 18: note.v1.LinkService.ListReaders:output_type -> note.v1.Readers
-	9,  // 19: note.v1.LinkService.GetSharedNote:output_type -> note.v1.SharedNote
-	7,  // 20: note.v1.LinkService.ListSharedPages:output_type -> note.v1.SharedPages
-	1,  // 21: note.v1.LinkService.GetSharedPiece:output_type -> note.v1.SharedPiece
-	11, // 22: note.v1.LinkService.AddGuestComment:output_type -> note.v1.SharedThread
-	18, // [18:23] is the sub-list for method output_type
-	13, // [13:18] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	14, // 1: note.v1.GetSharedNoteRequest.link_created_at:type_name -> google.protobuf.Timestamp
+	8,  // 2: note.v1.SharedPages.pages:type_name -> note.v1.SharedPage
+	14, // 3: note.v1.SharedPage.updated_at:type_name -> google.protobuf.Timestamp
+	14, // 4: note.v1.SharedNote.updated_at:type_name -> google.protobuf.Timestamp
+	11, // 5: note.v1.SharedNote.threads:type_name -> note.v1.SharedThread
+	10, // 6: note.v1.SharedNote.above:type_name -> note.v1.SharedTitle
+	10, // 7: note.v1.SharedNote.children:type_name -> note.v1.SharedTitle
+	10, // 8: note.v1.SharedNote.linked:type_name -> note.v1.SharedTitle
+	8,  // 9: note.v1.SharedNote.tree:type_name -> note.v1.SharedPage
+	10, // 10: note.v1.SharedNote.previous:type_name -> note.v1.SharedTitle
+	10, // 11: note.v1.SharedNote.next:type_name -> note.v1.SharedTitle
+	12, // 12: note.v1.SharedThread.comments:type_name -> note.v1.SharedComment
+	14, // 13: note.v1.SharedComment.created_at:type_name -> google.protobuf.Timestamp
+	14, // 14: note.v1.AddGuestCommentRequest.link_created_at:type_name -> google.protobuf.Timestamp
+	2,  // 15: note.v1.LinkService.ListReaders:input_type -> note.v1.ListReadersRequest
+	5,  // 16: note.v1.LinkService.GetSharedNote:input_type -> note.v1.GetSharedNoteRequest
+	6,  // 17: note.v1.LinkService.ListSharedPages:input_type -> note.v1.ListSharedPagesRequest
+	0,  // 18: note.v1.LinkService.GetSharedPiece:input_type -> note.v1.GetSharedPieceRequest
+	13, // 19: note.v1.LinkService.AddGuestComment:input_type -> note.v1.AddGuestCommentRequest
+	3,  // 20: note.v1.LinkService.ListReaders:output_type -> note.v1.Readers
+	9,  // 21: note.v1.LinkService.GetSharedNote:output_type -> note.v1.SharedNote
+	7,  // 22: note.v1.LinkService.ListSharedPages:output_type -> note.v1.SharedPages
+	1,  // 23: note.v1.LinkService.GetSharedPiece:output_type -> note.v1.SharedPiece
+	11, // 24: note.v1.LinkService.AddGuestComment:output_type -> note.v1.SharedThread
+	20, // [20:25] is the sub-list for method output_type
+	15, // [15:20] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_note_v1_link_proto_init() }

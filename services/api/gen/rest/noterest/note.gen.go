@@ -230,8 +230,11 @@ type Comment struct {
 	EditedAt *time.Time `json:"editedAt,omitempty"`
 
 	// Guest Present and true if the author is a visitor of a public link, without an account. `author.id` is then the link's.
-	Guest     *bool      `json:"guest,omitempty"`
-	Id        string     `json:"id"`
+	Guest *bool  `json:"guest,omitempty"`
+	Id    string `json:"id"`
+
+	// Public Its author lets visitors read it. Missing for one of 0.8.0 or earlier.
+	Public    *bool      `json:"public,omitempty"`
 	Reactions []Reaction `json:"reactions"`
 }
 
@@ -239,6 +242,9 @@ type Comment struct {
 type CommentChange struct {
 	// Body Markdown.
 	Body string `json:"body"`
+
+	// Public Visitors may read this text, through any link with comments. Without it, they do not.
+	Public *PublicComment `json:"public,omitempty"`
 }
 
 // Conflict defines model for Conflict.
@@ -474,6 +480,9 @@ type NewComment struct {
 
 	// Id A new UUID in lower case. The same again creates nothing and returns the thread as it is, so repeat a request that got no answer.
 	Id *NewId `json:"id,omitempty"`
+
+	// Public Visitors may read this text, through any link with comments. Without it, they do not.
+	Public *PublicComment `json:"public,omitempty"`
 }
 
 // NewEdit defines model for NewEdit.
@@ -533,6 +542,9 @@ type NewThread struct {
 	// Id A new UUID in lower case. The same again creates nothing and returns the thread as it is, so repeat a request that got no answer.
 	Id *NewId `json:"id,omitempty"`
 
+	// Public Visitors may read this text, through any link with comments. Without it, they do not.
+	Public *PublicComment `json:"public,omitempty"`
+
 	// Replacement Suggests this text in place of the anchor's words. The anchor may then be empty, to insert.
 	Replacement *string `json:"replacement,omitempty"`
 }
@@ -547,6 +559,9 @@ type Note struct {
 
 	// CreatedBy A person as others see them.
 	CreatedBy externalRef0.Who `json:"createdBy"`
+
+	// Draft Present and true if visitors get neither it nor the notes below.
+	Draft *bool `json:"draft,omitempty"`
 
 	// HasChildren One sees a note below it.
 	HasChildren bool   `json:"hasChildren"`
@@ -585,9 +600,12 @@ type NoteChange struct {
 
 // NoteExtras Only for `POST /api/v1/import`. They are saved together with a new note. The threads notify nobody, and visitors do not get them.
 type NoteExtras struct {
-	Archived *bool             `json:"archived,omitempty"`
-	Pinned   *bool             `json:"pinned,omitempty"`
-	Threads  *[]ImportedThread `json:"threads,omitempty"`
+	Archived *bool `json:"archived,omitempty"`
+
+	// Draft Visitors get neither the note nor those below it.
+	Draft   *bool             `json:"draft,omitempty"`
+	Pinned  *bool             `json:"pinned,omitempty"`
+	Threads *[]ImportedThread `json:"threads,omitempty"`
 }
 
 // NoteItem A note in a list; its body is fetched by id.
@@ -785,6 +803,9 @@ type PropertyValue = frontmatter.Value
 
 // PropertyValues defines model for PropertyValues.
 type PropertyValues map[string]PropertyValue
+
+// PublicComment Visitors may read this text, through any link with comments. Without it, they do not.
+type PublicComment = bool
 
 // Reaction defines model for Reaction.
 type Reaction struct {
@@ -1151,6 +1172,9 @@ type WebhookList struct {
 
 // Withheld What visitors miss although members see it in the text.
 type Withheld struct {
+	// Draft Present and true if it is a draft or below one, so no link shows it.
+	Draft *bool `json:"draft,omitempty"`
+
 	// Rows The rows of a view that has a filter or cannot be read.
 	Rows bool `json:"rows"`
 
@@ -1364,6 +1388,9 @@ type GetPublicParams struct {
 
 	// Below Also say whether a link would show a new note below this one.
 	Below *bool `form:"below,omitempty" json:"below,omitempty"`
+
+	// Comments Also say whether visitors read comments.
+	Comments *bool `form:"comments,omitempty" json:"comments,omitempty"`
 }
 
 // RestoreNoteParams defines parameters for RestoreNote.
@@ -1682,6 +1709,9 @@ type ServerInterface interface {
 	// MergeText Save edits that were made without seeing those of others (editor)
 	// (POST /api/v1/notes/{id}/changes/merge)
 	MergeText(c *gin.Context, id NoteId, params MergeTextParams)
+	// ClearDraft Let public links show a note that was imported as a draft (editor)
+	// (DELETE /api/v1/notes/{id}/draft)
+	ClearDraft(c *gin.Context, id NoteId)
 	// DuplicateNote Copy a note with its files, without shares, comments and history
 	// (POST /api/v1/notes/{id}/duplicate)
 	DuplicateNote(c *gin.Context, id NoteId)
@@ -2780,6 +2810,31 @@ func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
 	siw.Handler.MergeText(c, id, params)
 }
 
+// ClearDraft operation middleware
+func (siw *ServerInterfaceWrapper) ClearDraft(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ClearDraft(c, id)
+}
+
 // DuplicateNote operation middleware
 func (siw *ServerInterfaceWrapper) DuplicateNote(c *gin.Context) {
 
@@ -3250,6 +3305,14 @@ func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "below", c.Request.URL.Query(), &params.Below, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter below: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "comments" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "comments", c.Request.URL.Query(), &params.Comments, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter comments: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -4544,6 +4607,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.POST(options.BaseURL+"/api/v1/notes/:id/move", wrapper.MoveNote)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/restricted", wrapper.UnrestrictNote)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/restricted", wrapper.RestrictNote)
+	router.DELETE(options.BaseURL+"/api/v1/notes/:id/draft", wrapper.ClearDraft)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/path", wrapper.GetPath)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/public", wrapper.GetPublic)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/duplicate", wrapper.DuplicateNote)
@@ -5444,6 +5508,39 @@ func (response MergeTextdefaultApplicationProblemPlusJSONResponse) VisitMergeTex
 	return err
 }
 
+type ClearDraftRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type ClearDraftResponseObject interface {
+	VisitClearDraftResponse(w http.ResponseWriter) error
+}
+
+type ClearDraft204Response struct {
+}
+
+func (response ClearDraft204Response) VisitClearDraftResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type ClearDraftdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ClearDraftdefaultApplicationProblemPlusJSONResponse) VisitClearDraftResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type DuplicateNoteRequestObject struct {
 	Id   NoteId `json:"id"`
 	Body *DuplicateNoteJSONRequestBody
@@ -6060,6 +6157,9 @@ type GetPublicResponseObject interface {
 type GetPublic200JSONResponse struct {
 	Above bool  `json:"above"`
 	Below *bool `json:"below,omitempty"`
+
+	// Comments Any link counts, also the note's own.
+	Comments *bool `json:"comments,omitempty"`
 
 	// Withheld What visitors miss although members see it in the text.
 	Withheld *Withheld `json:"withheld,omitempty"`
@@ -7506,6 +7606,9 @@ type StrictServerInterface interface {
 	// MergeText Save edits that were made without seeing those of others (editor)
 	// (POST /api/v1/notes/{id}/changes/merge)
 	MergeText(ctx context.Context, request MergeTextRequestObject) (MergeTextResponseObject, error)
+	// ClearDraft Let public links show a note that was imported as a draft (editor)
+	// (DELETE /api/v1/notes/{id}/draft)
+	ClearDraft(ctx context.Context, request ClearDraftRequestObject) (ClearDraftResponseObject, error)
 	// DuplicateNote Copy a note with its files, without shares, comments and history
 	// (POST /api/v1/notes/{id}/duplicate)
 	DuplicateNote(ctx context.Context, request DuplicateNoteRequestObject) (DuplicateNoteResponseObject, error)
@@ -8298,6 +8401,32 @@ func (sh *strictHandler) MergeText(ctx *gin.Context, id NoteId, params MergeText
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(MergeTextResponseObject); ok {
 		if err := validResponse.VisitMergeTextResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ClearDraft operation middleware
+func (sh *strictHandler) ClearDraft(ctx *gin.Context, id NoteId) {
+	var request ClearDraftRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.ClearDraft(ctx, request.(ClearDraftRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ClearDraft")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ClearDraftResponseObject); ok {
+		if err := validResponse.VisitClearDraftResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

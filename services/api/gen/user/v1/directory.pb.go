@@ -447,9 +447,11 @@ func (x *Publishers) GetItself() string {
 }
 
 type Publishers_Publisher struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
-	UserId        string                 `protobuf:"bytes,2,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NoteId string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	UserId string                 `protobuf:"bytes,2,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	// Visitors of the link read and write comments.
+	WithComments  bool `protobuf:"varint,3,opt,name=with_comments,json=withComments,proto3" json:"with_comments,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -498,6 +500,13 @@ func (x *Publishers_Publisher) GetUserId() string {
 	return ""
 }
 
+func (x *Publishers_Publisher) GetWithComments() bool {
+	if x != nil {
+		return x.WithComments
+	}
+	return false
+}
+
 var File_user_v1_directory_proto protoreflect.FileDescriptor
 
 const file_user_v1_directory_proto_rawDesc = "" +
@@ -528,16 +537,17 @@ const file_user_v1_directory_proto_rawDesc = "" +
 	"\x15ListPublishersRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x19\n" +
 	"\bnote_ids\x18\x02 \x03(\tR\anoteIds\x12\x16\n" +
-	"\x06itself\x18\x03 \x01(\tR\x06itself\"\xa2\x01\n" +
+	"\x06itself\x18\x03 \x01(\tR\x06itself\"\xc7\x01\n" +
 	"\n" +
 	"Publishers\x12=\n" +
 	"\n" +
 	"publishers\x18\x01 \x03(\v2\x1d.user.v1.Publishers.PublisherR\n" +
 	"publishers\x12\x16\n" +
-	"\x06itself\x18\x02 \x01(\tR\x06itself\x1a=\n" +
+	"\x06itself\x18\x02 \x01(\tR\x06itself\x1ab\n" +
 	"\tPublisher\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x17\n" +
-	"\auser_id\x18\x02 \x01(\tR\x06userId2\xa5\x02\n" +
+	"\auser_id\x18\x02 \x01(\tR\x06userId\x12#\n" +
+	"\rwith_comments\x18\x03 \x01(\bR\fwithComments2\xa5\x02\n" +
 	"\x10DirectoryService\x12L\n" +
 	"\x11FindPersonByEmail\x12!.user.v1.FindPersonByEmailRequest\x1a\x0f.user.v1.Person\"\x03\x90\x02\x01\x12<\n" +
 	"\tGetPerson\x12\x19.user.v1.GetPersonRequest\x1a\x0f.user.v1.Person\"\x03\x90\x02\x01\x129\n" +

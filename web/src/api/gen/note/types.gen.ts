@@ -49,6 +49,10 @@ export type Note = {
      */
     restricted: boolean;
     /**
+     * Present and true if visitors get neither it nor the notes below.
+     */
+    draft?: boolean;
+    /**
      * One sees a note below it.
      */
     hasChildren: boolean;
@@ -242,6 +246,10 @@ export type NewNote = {
 export type NoteExtras = {
     pinned?: boolean;
     archived?: boolean;
+    /**
+     * Visitors get neither the note nor those below it.
+     */
+    draft?: boolean;
     threads?: Array<ImportedThread>;
 };
 
@@ -739,6 +747,10 @@ export type NoteProperties = {
  */
 export type Withheld = {
     /**
+     * Present and true if it is a draft or below one, so no link shows it.
+     */
+    draft?: boolean;
+    /**
      * A leading section that looks like front matter.
      */
     section: boolean;
@@ -1005,6 +1017,10 @@ export type Comment = {
      * Missing if nobody has changed the text.
      */
     editedAt?: string;
+    /**
+     * Its author lets visitors read it. Missing for one of 0.8.0 or earlier.
+     */
+    public?: boolean;
     reactions: Array<Reaction>;
 };
 
@@ -1018,6 +1034,7 @@ export type NewThread = {
      * Markdown. Only a suggestion needs none.
      */
     body?: string;
+    public?: PublicComment;
     /**
      * Suggests this text in place of the anchor's words. The anchor may then be empty, to insert.
      */
@@ -1031,8 +1048,14 @@ export type NewComment = {
      * Markdown.
      */
     body: string;
+    public?: PublicComment;
     id?: NewId;
 };
+
+/**
+ * Visitors may read this text, through any link with comments. Without it, they do not.
+ */
+export type PublicComment = boolean;
 
 /**
  * A new UUID in lower case. The same again creates nothing and returns the thread as it is, so repeat a request that got no answer.
@@ -1044,6 +1067,7 @@ export type CommentChange = {
      * Markdown.
      */
     body: string;
+    public?: PublicComment;
 };
 
 export type ThreadChange = {
@@ -1532,6 +1556,33 @@ export type RestrictNoteResponses = {
 
 export type RestrictNoteResponse = RestrictNoteResponses[keyof RestrictNoteResponses];
 
+export type ClearDraftData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/draft';
+};
+
+export type ClearDraftErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ClearDraftError = ClearDraftErrors[keyof ClearDraftErrors];
+
+export type ClearDraftResponses = {
+    /**
+     * No draft.
+     */
+    204: void;
+};
+
+export type ClearDraftResponse = ClearDraftResponses[keyof ClearDraftResponses];
+
 export type GetPathData = {
     body?: never;
     path: {
@@ -1573,6 +1624,10 @@ export type GetPublicData = {
          * Also say whether a link would show a new note below this one.
          */
         below?: boolean;
+        /**
+         * Also say whether visitors read comments.
+         */
+        comments?: boolean;
     };
     url: '/api/v1/notes/{id}/public';
 };
@@ -1593,6 +1648,10 @@ export type GetPublicResponses = {
     200: {
         above: boolean;
         below?: boolean;
+        /**
+         * Any link counts, also the note's own.
+         */
+        comments?: boolean;
         withheld?: Withheld;
     };
 };

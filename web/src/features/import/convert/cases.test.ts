@@ -95,8 +95,11 @@ const cases: Record<string, [notes: Record<string, string | object>, report?: st
   'notion-page-called-index': [{ 'Our tools': 'Ask before you borrow.\n\n[Drill](note:Drill)', Tools: { parent: 'Our tools' }, Drill: { parent: 'Tools' } }],
   'notion-toggles-callouts-contents': [{ Shed: '[Paint](#paint)\n\n# Tools\n\n## Spades\n\nTwo of them.\n\n# Paint\n\n> [!note] 💡\n> Keep it dry.' }],
   'obsidian-callouts': [
-    { Care: '> [!warning] Frost\n> Cover the beds.\n\n> [!info]\n> Opens at nine.\n\n> [!tip]- Folded\n> Use rain water.\n\nThis is ==important==.\n\n<details><summary>Comments</summary>\n\nOnly for me.\n\n</details>' },
-    ['Vault/Care.md: partly hiddenComments'],
+    {
+      Care:
+        '> [!warning] Frost\n> Cover the beds.\n\n> [!info]\n> Opens at nine.\n\n' +
+        '> [!tip]- Folded\n> Use rain water.\n\nThis is ==important==.',
+    },
   ],
   'obsidian-heading-links': [
     {

@@ -63,8 +63,8 @@ export interface Found {
   cells?: string
   /** Its source did not publish it. */
   isDraft?: boolean
-  /** It shows text that its source hid from readers. */
-  hasHiddenComments?: boolean
+  /** The text that its source hid from readers. It is in `threads`, and in the original. */
+  hiddenComments?: string
   /** It is the note of the folder that it is in, as `README.md` is. */
   isIndex?: boolean
   /** Its title is only made of its path. A table of contents may have a better one. */
@@ -98,7 +98,7 @@ export interface Found {
   linksAreNames?: boolean
   /** It is a page of a site. A link to another page that is not in the export becomes text. */
   isOfSite?: boolean
-  /** The comments on a note of Noteworks. */
+  /** The comments on a note of Noteworks, or the hidden ones of another program. */
   threads?: ImportedThread[]
   /** It only has the comments that did not fit into the note above. */
   isForComments?: boolean

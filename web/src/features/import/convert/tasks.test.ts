@@ -122,11 +122,7 @@ const cases: Record<string, [files: Record<string, string>, body: string, report
     ),
     ['taskDetails 2', 'taskStates 1'],
   ],
-  'a comment of Obsidian': [
-    { 'Plan.md': 'Text\n\n%%\n- [ ] Hidden\n%%' },
-    'Text\n\n<details><summary>Comments</summary>\n\n- \\[ ] Hidden\n\n</details>',
-    ['hiddenComments'],
-  ],
+  'a comment of Obsidian': [{ 'Plan.md': 'Text\n\n%%\n- [ ] Hidden\n%%' }, 'Text\n\n', []],
   'an outline with an empty item': [{ 'Plan.md': '- [ ] Pay\n\t-\n- [ ] Ask' }, '- [ ] Pay\n\n\t-\n- [ ] Ask'],
 }
 

@@ -32,6 +32,9 @@ export function threadOf({ on, suggests, resolved, said }: Discussion): Imported
   return { quote: on && asText(on), resolved, comments }
 }
 
+/** A comment that its source hid from readers. Visitors get no imported thread. */
+export const hiddenThread = (comment: string): ImportedThread => ({ comments: pieces(comment) })
+
 /** The server would refuse the whole note for a NUL or half a character. */
 const asText = (text: string) => text.replace(/[\0\p{Cs}]/gu, '\ufffd')
 

@@ -16,7 +16,6 @@ export async function notesIn(send: Send): Promise<Map<string, ExistingNote>> {
 /** What the workspace has before an import. Each question is sent once, so read it again for later answers. */
 export class Existing {
   private readonly texts = new Map<string, Promise<string>>()
-  private readonly published = new Map<string, Promise<boolean>>()
   private readonly missing = new Map<string, Set<string>>()
 
   private constructor(
@@ -44,12 +43,6 @@ export class Existing {
 
   textOf(id: string): Promise<string> {
     return cached(this.texts, id, async () => (await this.send<Note>(`/api/v1/notes/${id}`)).body)
-  }
-
-  /** Whether visitors could read a new note below this one. A server that does not say so counts as yes. */
-  publishesBelow(id: string): Promise<boolean> {
-    const ask = () => this.send<{ below?: boolean }>(`/api/v1/notes/${id}/public`, { query: { below: true } })
-    return cached(this.published, id, async () => (await ask()).below ?? true)
   }
 
   /** For each of these notes, the files that its present text links to, and that it does not have whole. */

@@ -153,28 +153,21 @@ describe('what the source kept unpublished', () => {
   }
   const causes = (report: string[]) => report.map((line) => line.replace(/^V\/|\.md: \w+/g, ''))
 
-  it('is named', async () => {
-    const { report } = await new Workspace().imports(unpublished)
-    expect(causes(report)).toEqual(['a hiddenComments', 'b hiddenComments', 'c draft', 'e draft', 'f draft'])
-  })
+  /** What visitors get if the notes are published: neither drafts, the notes below them, properties nor comments. */
+  function published(workspace: Workspace): string {
+    const isHidden = (title?: string): boolean =>
+      !!title && (!!workspace.note(title)!.extras?.draft || isHidden(workspace.note(title)!.parent))
+    const shown = workspace.notes.filter(({ title }) => !isHidden(title))
+    return shown.map(({ title, body }) => `${title} ${body.replace(/^---\n[^]*?\n---\n/, '')}`).join()
+  }
 
-  it.each([false, true])('is left out below a public note, until the person asks for it (flat: %s)', async (isFlat) => {
+  it.each([false, true])('arrives as drafts and comments (flat: %s)', async (isFlat) => {
     const workspace = new Workspace()
-    const below = workspace.write('Site')
-    workspace.published.add(below)
-    const { report } = await workspace.imports(unpublished, { below, isFlat })
-    const drafts = ['c draftLeftOut', 'c/d belowLeftOut', 'e draftLeftOut', 'f draftLeftOut']
-    expect(causes(report)).toEqual([
-      'a hiddenCommentsLeftOut',
-      'b hiddenCommentsLeftOut',
-      ...drafts,
-      'g linkLeftOut V/c.md',
-    ])
-    expect(JSON.stringify(workspace.notes)).not.toContain('secret')
-
-    await workspace.imports(unpublished, { below, isFlat, withUnpublished: true })
-    expect(workspace.note('d')!.parent).toBe(isFlat ? 'Site' : 'c')
-    expect(workspace.note('g')!.body).toContain('(note:c)')
+    const { report } = await workspace.imports(unpublished, { isFlat })
+    expect(causes(report)).toEqual(['c draft', 'e draft', 'f draft'])
+    expect(workspace.note('a')).toMatchObject({ extras: { threads: [{ comments: ['secret'] }] } })
+    expect(published(workspace)).toContain('Open')
+    expect(published(workspace)).not.toMatch(/secret|Below/)
   })
 
   it.each<Record<string, string>>([
@@ -183,28 +176,22 @@ describe('what the source kept unpublished', () => {
     { 'a.md': 'Text\n\n%%\nsecret' },
     { 'a.md': 'Text\n\n<!-- secret\n\nmore' },
     { 'a.md': '{% comment %}secret{% endcomment %}' },
+    { 'a.md': 'Text %% ![secret](data:image/png;base64,AAAA) %%' },
     { 'a.md': '{\n  "draft": true\n}\nsecret' },
     { 'V/_drafts/a.html': '<p>secret</p>' },
     { 'a.html': '---\npublished: false\n---\n<p>secret</p>' },
     { 'a.md': '[secret](plan.txt)', 'plan.txt': '---\ndraft: true\n---\nText' },
-  ])('is found in %j', async (files) => {
+    { 'a.md': '[secret](plan.txt)', 'plan.txt': 'Text %% hidden %%' },
+  ])('is imported, but not for visitors: %j', async (files) => {
     const workspace = new Workspace()
-    const below = workspace.write('Site')
-    workspace.published.add(below)
-    expect(await workspace.imports(files, { below })).toEqual({ made: 0, report: [expect.stringContaining('LeftOut')] })
+    await workspace.imports(files)
+    expect(JSON.stringify(workspace.notes)).toContain('secret')
+    expect(published(workspace)).not.toContain('secret')
   })
 
   it('is not linked in the text if it is the original of a web page', async () => {
     const workspace = new Workspace()
     await workspace.imports({ 'a.html': '<p>Hi<img src="data:image/png;base64,%"></p><!-- secret -->' })
     expect(workspace.note('a')!.body).toMatch(/^---\nattachments:[^]*a\.html[^]*\n---\nHi$/)
-  })
-
-  it('is left out below an imported note that was published since', async () => {
-    const workspace = new Workspace()
-    await workspace.imports({ 'V/Help/a.md': '' })
-    workspace.published.add(workspace.note('Help')!.id)
-    const { made, report } = await workspace.imports({ 'V/Help/b.md': '%%secret%%', 'V/c.md': '%%secret%%' })
-    expect([made, causes(report)]).toEqual([1, ['c hiddenComments', 'Help/b hiddenCommentsLeftOut']])
   })
 })

@@ -15,12 +15,10 @@ export interface Choices {
   withElsewhere?: boolean
   /** Also import the notes that were deleted since an earlier import. */
   withDeleted?: boolean
-  /** Also import drafts and notes with hidden comments where visitors can read them. */
-  withUnpublished?: boolean
 }
 
 /** Why a note is imported only if the person asks for it. */
-export type Question = 'elsewhere' | 'deleted' | 'unpublished'
+export type Question = 'elsewhere' | 'deleted'
 
 /** A note of the export, and what becomes of it. */
 export interface Step {
@@ -56,7 +54,6 @@ export async function placeNotes({ tree }: Plan, existing: Existing, choices: Ch
       id: '',
     }
     Object.assign(one, stateOf(one, existing, place, choices))
-    if (one.state === 'new') await holdBackUnpublished(one, existing, place, choices)
     placed.set(branch, one)
   }
   const all = [...placed.values()]
@@ -102,25 +99,14 @@ function stateOf(
 const needsCommentNotes = (one?: Step) =>
   !one?.match || one.state === 'new' || (one.state === 'here' && one.match.origin === 'import')
 
-export const isUnpublished = ({ isDraft, hasHiddenComments }: Planned): boolean => !!(isDraft || hasHiddenComments)
-
-/** The notes below wait with it, so that they get their parent if it is imported later. */
-async function holdBackUnpublished(one: Step, existing: Existing, place: string | undefined, choices: Choices) {
-  const isBelowHeld = !!nearest(one, ({ question }) => question === 'unpublished')
-  const parent = choices.isFlat ? place : (existingAbove(one) ?? place)
-  if (!isBelowHeld && !(isUnpublished(one.note) && parent && (await existing.publishesBelow(parent)))) return
-  one.question = 'unpublished'
-  if (!choices.withUnpublished) one.state = 'skipped'
-}
-
 /** A folder is created only for its new notes. A folder or a table is created for them also if it was skipped. */
 function keepNeededContainers(all: Step[], { isFlat }: Choices): void {
   for (const one of [...all].reverse()) {
-    const { note, state, question, above } = one
+    const { note, state, above } = one
     const isNeeded = !isFlat && one.hasNewBelow
     if (note.isFolder && state === 'new' && !isNeeded) one.state = 'skipped'
     const isContainer = note.isFolder || note.isTable
-    if (isContainer && isNeeded && state === 'skipped' && question !== 'unpublished') {
+    if (isContainer && isNeeded && state === 'skipped') {
       Object.assign(one, { state: 'new', question: undefined })
     }
     if (above && (one.state === 'new' || one.hasNewBelow)) above.hasNewBelow = true

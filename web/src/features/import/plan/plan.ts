@@ -2,7 +2,7 @@ import { dateOf, type Order, orderOf } from '../convert/dates'
 import { exactLinksIn } from '../convert/exportedLinks'
 import { isTooLong } from '../convert/limits'
 import { type Link, linksIn, listedIn } from '../convert/links'
-import { type Found, type Loss, placeOf, Rank } from '../convert/note'
+import { type Found, type Loss, placeOf, Rank, paragraphs } from '../convert/note'
 import { holdsNotes, isCompanion, isPlainCsv, notesIn } from '../convert/notes'
 import { linksInProperties } from '../convert/properties'
 import { Folders, type Reading } from '../read/folders'
@@ -20,7 +20,7 @@ import { arranged, type Branch, type Placed } from './tree'
 
 type Traits = Pick<
   Found,
-  'id' | 'key' | 'anchors' | 'createdAt' | 'updatedAt' | 'isTable' | 'isDraft' | 'hasHiddenComments' | 'isForComments'
+  'id' | 'key' | 'anchors' | 'createdAt' | 'updatedAt' | 'isTable' | 'isDraft' | 'hiddenComments' | 'isForComments'
 >
 
 /** A note of the export, wherever it will go. Its text is read again when it is sent. */
@@ -189,21 +189,25 @@ function attachedToOurs(notes: Read[], folders: Folders): Set<Source> {
 function readOf(found: Found, source: Source): Read {
   const { body, properties = '', cells, attachments = [], losses = [] } = found
   const { id, path, key, title, rank, aliases, parent, position, anchors, blocks, linksAreNames } = found
-  const { isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments, isForComments } = found
+  const { isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hiddenComments, isForComments } = found
   const { createdAt, updatedAt, typedDates } = found
   const all = [...(found.isExact ? exactLinksIn : linksIn)(body), ...linksInProperties(found)]
   const links = all.filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
   return {
     ...{ source, id, path, key, title, rank, aliases, parent, position, anchors, blocks, linksAreNames },
-    ...{ isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments, isForComments },
+    ...{ isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hiddenComments, isForComments },
     ...{ createdAt, updatedAt, typedDates, links, losses },
     lines: links.length > 1 || isIndex ? listedIn(body) : [],
-    digest: isFolder ? undefined : digestOf(cells ?? properties + body),
+    digest: isFolder ? undefined : digestOf(cells ?? properties + withHiddenComments(found)),
     starts: startsOf(found),
     properties: key === undefined ? undefined : properties,
     hasFiles: attachments.length > 0 || losses.length > 0 || isTooLong(properties + body),
   }
 }
+
+/** The text as 0.8.0 imported it. Ids are derived from it. */
+const withHiddenComments = ({ body, hiddenComments }: Found) =>
+  hiddenComments ? paragraphs(body, `<details><summary>Comments</summary>\n\n${hiddenComments}\n\n</details>`) : body
 
 /** An encoding that the person chose is named only if it does not fit. */
 function guessedEncodings(notes: Read[], { notUnicode, reading }: Folders): Problem[] {
@@ -230,13 +234,13 @@ function linkedFiles(notes: Read[], others: Source[]): Set<string> {
   return linked
 }
 
-/** Visitors can download the files that a note links to, with their drafts and hidden comments. */
+/** A note that links to a file with unpublished text is a draft, because visitors could download that file. */
 function markLinksToUnpublished(notes: Read[], files: Set<string>): void {
   const unpublished = notes.filter(
-    ({ path, isDraft, hasHiddenComments }) => files.has(path) && (isDraft || hasHiddenComments),
+    ({ path, isDraft, hiddenComments }) => files.has(path) && (isDraft || hiddenComments),
   )
   const paths = new Set(unpublished.map(({ path }) => path))
-  for (const note of notes) note.hasHiddenComments ||= note.targets?.some((path) => paths.has(path))
+  for (const note of notes) note.isDraft ||= note.targets?.some((path) => paths.has(path))
 }
 
 function blocksOf(notes: Read[]): Plan['blocks'] {

@@ -14,12 +14,12 @@ export function checked({ seen, ...found }: Found): Found {
 }
 
 function lossesOf(found: Found, { text, aside = '', addresses, structure, isSource }: Seen): Loss[] {
-  const { title, tags, body, properties = '' } = found
+  const { title, tags, body, properties = '', hiddenComments = '' } = found
   if (isSource && !aside && !addresses.length && !structure && text.trim() === body.trim()) return []
   const tokens = isSource && !structure ? [] : markdown.parse(body, {})
   const [wanted, there] = [wordsIn(text), wordsIn(isSource ? body : textOf(tokens))]
   const links = addresses.length || structure?.pictures ? linksIn(body) : []
-  const all = [...there, ...wordsIn([title, ...tags, properties].join(' '))]
+  const all = [...there, ...wordsIn([title, ...tags, properties, hiddenComments].join(' '))]
   const lacking = [...lackingWords([...wanted, ...wordsIn(aside)], all), ...lackingAddresses(addresses, links, body)]
   return [
     ...(lacking.length ? [{ why: 'partly', cause: 'lacking', detail: someOf(lacking) } as const] : []),

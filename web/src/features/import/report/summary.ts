@@ -1,6 +1,6 @@
 // What an import will do, for the preview and the report.
 import { placeOf } from '../convert/note'
-import { isUnpublished, type Step, type Question } from '../plan/placement'
+import type { Question, Step } from '../plan/placement'
 import type { Plan } from '../plan/plan'
 import { type Problem, someOf } from './problem'
 
@@ -49,24 +49,18 @@ export function problemsOf(plan: Plan, placed: Step[]): Problem[] {
 }
 
 function problemsOfNote(one: Step): Problem[] {
-  const { note, state, match, question } = one
+  const { note, state, match } = one
   const path = placeOf(note)
-  if (state === 'skipped') return question === 'unpublished' && !note.isFolder ? heldBack(one) : []
+  if (state === 'skipped') return []
   if (state === 'new') {
     const draft: Problem[] = note.isDraft ? [{ path, why: 'partly', cause: 'draft' }] : []
-    const comments: Problem[] = note.hasHiddenComments ? [{ path, why: 'partly', cause: 'hiddenComments' }] : []
-    return [...(note.problems ?? []), ...draft, ...comments]
+    return [...(note.problems ?? []), ...draft]
   }
   // What was guessed about a table holds for its new rows, too.
   const columns: Problem[] = match?.differs && state === 'here' ? [{ path, why: 'differs', cause: 'otherColumns' }] : []
   if (note.isTable) return one.hasNewBelow ? [...(note.problems ?? []), ...columns] : []
   if (!match?.differs || note.isFolder) return []
   return [note.key === undefined ? { path, why: 'differs' } : { path, why: 'differs', cause: 'sameTitle' }]
-}
-
-function heldBack({ note }: Step): Problem[] {
-  const cause = !isUnpublished(note) ? 'belowLeftOut' : note.isDraft ? 'draftLeftOut' : 'hiddenCommentsLeftOut'
-  return [{ path: placeOf(note), why: 'hidden', cause }]
 }
 
 /** Such a link stays dead if its note is imported later with another text, or after it was deleted. */

@@ -55,9 +55,9 @@ export class Draft {
     for (const [at, file] of (found.attachments ?? []).entries()) await this.attach(`attachment:${at}`, file)
     const links = (found.isExact ? exactLinksIn : linksIn)(found.body)
     for (const link of links) await this.read(link, plan.finder.find(link, found.path))
-    // Visitors can download the files that the text links to. The original has the front matter, too.
+    // Visitors can download the files that the text links to. The original has the front matter and comments, too.
     const forText = new Set(this.files.keys())
-    if (!found.hasFrontMatter && !found.properties) forText.add('original')
+    if (!found.hasFrontMatter && !found.properties && !found.hiddenComments) forText.add('original')
     for (const link of linksInProperties(found)) await this.read(link, plan.finder.find(link, found.path))
     const used = new Set<Attached>()
     const text = (found.isExact ? relinkExact : relink)(found.body, (link) => this.relinked(link, found.path, used, 0))

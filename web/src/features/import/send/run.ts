@@ -7,7 +7,7 @@ import { counted } from '../convert/formats/tasks'
 import { datesOf, fitted } from '../convert/limits'
 import { type Found, placeOf, Rank } from '../convert/note'
 import { notesIn } from '../convert/notes'
-import type { Step } from '../plan/placement'
+import { nearest, type Step } from '../plan/placement'
 import type { Plan, Planned } from '../plan/plan'
 import { pause } from '../read/pause'
 import type { Source } from '../read/source'
@@ -38,6 +38,7 @@ export interface Options {
 /** A note on its way. With `missingFiles`, it is there already, and gets only these. */
 interface Sent extends Pick<Step, 'parentId' | 'missingFiles'> {
   draft: Draft
+  step: Step
 }
 
 /** Imports what was planned. Stops when `signal` aborts, or throws when nothing more can be imported. */
@@ -102,7 +103,7 @@ export class Import {
       if (!one) break
       const { id, note, parentId, missingFiles } = one
       const sent = await this.draft(one)
-        .then((draft) => ({ draft, parentId, missingFiles }))
+        .then((draft) => ({ draft, step: one, parentId, missingFiles }))
         .catch(() => undefined)
       await pause()
       if (this.options.signal?.aborted) return [] // its conversion was ended
@@ -188,8 +189,12 @@ export class Import {
     const { createdAt, updatedAt } = datesOf(found)
     const dates = { createdAt: createdAt.toISOString(), updatedAt: updatedAt.toISOString() }
     const { title, tags, pinned, archived, threads } = found
-    const extras = pinned || archived || threads?.length ? { pinned, archived, threads } : undefined
-    return { id, parentId: this.parentOf(one), body, title, tags, extras, ...dates }
+    const parentId = this.parentOf(one)
+    // A note that does not come below the draft above it, as in a flat import, needs the flag itself.
+    const hasLeftDraft = parentId !== one.step.above?.id && !!nearest(one.step, ({ note }) => !!note.isDraft)
+    const draft = one.step.note.isDraft || hasLeftDraft || undefined
+    const extras = pinned || archived || draft || threads?.length ? { pinned, archived, draft, threads } : undefined
+    return { id, parentId, body, title, tags, extras, ...dates }
   }
 
   /** Writes notes with one request. Returns those that are there now. */

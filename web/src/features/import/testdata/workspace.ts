@@ -29,8 +29,6 @@ export class Workspace {
   readonly stored = new Map<string, Stored>()
   readonly deleted = new Set<string>()
   readonly trashed = new Set<string>()
-  /** The notes whose public links show the notes below. */
-  readonly published = new Set<string>()
   /** The names of the files that have arrived, by their ids. */
   readonly files = new Map<string, string>()
   /** So many more requests that write are accepted. */
@@ -104,18 +102,14 @@ export class Workspace {
     if (path === '/api/v1/notes') return { items: [...this.stored.values()].map(listed) }
     if (path === '/api/v1/import/deleted') return { ids: [...this.deleted], trashed: [...this.trashed] }
     if (path === '/api/v1/import/missing-files') return { items: String(query!.ids).split(',').flatMap(this.missingIn) }
-    const [id, part] = path.split('/').slice(4)
-    return part === 'public' ? { below: this.isPublic(id) } : this.stored.get(id!)
+    const [id] = path.split('/').slice(4)
+    return this.stored.get(id!)
   }
 
   readonly missingIn = (noteId: string) =>
     (this.stored.get(noteId)!.body.match(/(?<=\/files\/)[0-9a-f-]{36}/g) ?? [])
       .filter((id) => !this.files.has(id))
       .map((id) => ({ id, noteId }))
-
-  private isPublic(id?: string): boolean {
-    return !!id && (this.published.has(id) || this.isPublic(this.stored.get(id)!.parentId))
-  }
 
   private change(path: string, { method, body, query }: Request) {
     if (this.accepts-- <= 0) throw new Error('interrupted')

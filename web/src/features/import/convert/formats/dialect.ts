@@ -1,7 +1,9 @@
+import type { ImportedThread } from '@/api/gen/note'
 import { markdown } from '@/lib/markdown/render'
 import { Masked } from '@/lib/markdown/masked'
 import { type Attachment, type Loss, paragraphs, type Seen } from '../note'
 import { linksIn } from '../links'
+import { hiddenThread } from '../threads'
 import { someOf } from '../../report/problem'
 import { structureOf } from '../../report/structure'
 import { anchorFor, anchorsOf, takeAttributes, withoutReferenceLists, withPictureTags } from './attributes'
@@ -20,7 +22,8 @@ interface Read {
   blocks: Record<string, string>
   attachments: Attachment[]
   anchors?: Record<string, string>
-  hasHiddenComments: boolean
+  hiddenComments?: string
+  threads?: ImportedThread[]
   losses: Loss[]
   seen: Seen
 }
@@ -28,8 +31,8 @@ interface Read {
 /** Obsidian's name of a paragraph, at its end or on a line of its own. `x ^2` is none. */
 const blockId = /(?:^|[ \t])\^((?=[\d-]*[a-z]|\d{6})[a-z\d-]{3,})[ \t]*$/gim
 const hidden = /%%([^]*?)%%|<!--((?:(?!<!--)[^])*?)-->/g
-/** These stay in the text: a comment without its end, and one of Liquid. */
-const otherHidden = /^[ \t]*(?:%%|<!--)|\{%-? *comment\b/m
+/** A comment of Liquid, and one without its end, which hides the rest of the text. */
+const otherHidden = /\{%-? *comment *-?%\}([^]*?)(?:\{%-? *endcomment *-?%\}|$(?![^]))|^[ \t]*(?:%%|<!--)([^]*)/gm
 /** As a link to a daily note, it would be no date. */
 const linkedDue = /([[(] *due::\s*|[📅📆🗓]\ufe0f?\s*)\[\[(\d{4}-\d\d-\d\d)\]\]/gu
 const dataAddress = /(?<=\]\(|src=")data:image\/[^\s")]+/g
@@ -39,15 +42,18 @@ const inlineNote = /(?<![\\[])\^\[((?:[^[\]\n]|\[[^[\]\n]*\])+)\](?![(\]])/g
 export function commonMarkdown(source: string, handbook?: Handbook): Read {
   const text = new Masked(withoutIndentedBoxes(withoutGitBookTags(withEmptyItemsApart(source))))
   text.replace(linkedDue, (_, field, day) => field + day)
-  const attachments: Attachment[] = []
-  text.replace(dataAddress, (address) => attached(address, undefined, attachments) ?? address)
   const comments: string[] = []
   text.replace(hidden, (_, obsidian?: string, html?: string) => {
     const comment = (obsidian ?? html!).trim()
     if (obsidian || !isSwitch(comment)) comments.push(withoutTasks(comment))
     return ''
   })
-  const hasHiddenComments = comments.some(Boolean) || otherHidden.test(text.text)
+  text.replace(otherHidden, (_, liquid?: string, rest?: string) => {
+    comments.push(withoutTasks((liquid ?? rest!).trim()))
+    return ''
+  })
+  const attachments: Attachment[] = []
+  text.replace(dataAddress, (address) => attached(address, undefined, attachments) ?? address)
   const footnotes: string[] = []
   text.replace(inlineNote, (_, note) => `[^note-${footnotes.push(note)}]`)
   withoutQuoteClasses(text)
@@ -67,14 +73,16 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   const tags = prose.match(/(?<=(?:^|\s)#)[\p{N}_-]*\p{L}[\p{L}\p{M}\p{N}_/-]*/gu) ?? []
   const converted = withoutContainers(text)
   const own = handbook ? withoutGaps(handbook === 'Wiki.js' ? converted : withJoinedLines(converted)) : converted
-  const said = paragraphs(...comments)
-  const below = [...footnotes.map((note, at) => `[^note-${at + 1}]: ${note}`), ...(said ? [`<details><summary>Comments</summary>\n\n${said}\n\n</details>`] : [])]
+  const said = comments.filter(Boolean).map((comment) => text.shown(comment))
+  const below = footnotes.map((note, at) => `[^note-${at + 1}]: ${note}`)
   const body = below.length ? paragraphs(own, text.shown(paragraphs(...below))) : own
 
   const visible = text.shown(withoutTheirMarks(before).replace(blockId, '').replace(container, (_, _kind, rest: string) => titleIn(rest)).replace(/(?<=\]\()#[^\s()]+(?=\))/g, anchors ? '#' : '$&'))
   const structure = body === source ? undefined : structureIn(text.shown(before), tables)
-  const seen = { text: visible, aside: text.shown(paragraphs(...footnotes, said)), addresses: addressesIn(before), structure, isSource: true }
-  return { body, tags, blocks, attachments, anchors, hasHiddenComments, losses: leftMarks(own, handbook), seen }
+  const aside = text.shown(paragraphs(...footnotes))
+  const seen = { text: visible, aside, addresses: addressesIn(before), structure, isSource: true }
+  const apart = said.length ? { hiddenComments: paragraphs(...said), threads: said.map(hiddenThread) } : {}
+  return { body, tags, blocks, attachments, anchors, ...apart, losses: leftMarks(own, handbook), seen }
 }
 
 /** Removed tags leave empty lines. */

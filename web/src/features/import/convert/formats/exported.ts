@@ -1,7 +1,7 @@
 // The front matter that Noteworks writes: its own keys, and then the properties of the note.
 import { findBlock } from '@/lib/markdown/frontMatter'
 
-const ownKeys = 'id|title|tags|position|owner|pinned|archived|created|updated|comments'
+const ownKeys = 'id|title|tags|position|owner|pinned|archived|unpublished|created|updated|comments'
 const ownKey = new RegExp(`^(?:${ownKeys})$`)
 /** A property with the name of such a key has one more of these before it. */
 const prefix = 'property_'

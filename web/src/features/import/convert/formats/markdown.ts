@@ -128,11 +128,12 @@ function pastIn(value: unknown): Date | undefined {
 function exported(path: string, front: FrontMatter, ours: Exported): Omit<Found, 'path' | 'title' | 'tags'> {
   for (const name of ['id', 'owner']) front.take(textsOf, name)
   const position = front.take((value) => Number(value) || undefined, 'position')
+  const isDraft = front.take(flagIn, 'unpublished')
   const threads = front.take(threadsIn, 'comments')?.filter(({ said }) => said.length).map(threadOf)
   const [body, properties] = [ours.body.replace(/^\n/, ''), blockOf(ours, front.left())]
   // Other people's notes are in a folder that is no note.
   const parent = !position && /(?:^|\/)Shared\/$/.test(folderOf(path)) ? around(folderOf(path)) : undefined
-  return { isExact: true, rank: Rank.ours, parent, position, threads, properties, body }
+  return { isExact: true, rank: Rank.ours, parent, position, isDraft, threads, properties, body }
 }
 
 const hiddenInHeading = /%%.*?(?:%%|$)|<!--.*?(?:-->|$)/g

@@ -40,3 +40,15 @@ it.each([
 ])('the footer %s', async (footer, report) => {
   expect((await imported(line('House rules'), { 'word/footer1.xml': `<w:ftr><w:p>${footer}</w:p></w:ftr>` })).report).toEqual(report)
 })
+
+it('a comment becomes a thread, and leaves nothing in the text', async () => {
+  const workspace = new Workspace()
+  const text = `<w:p>${run('Offer')}<w:r><w:commentReference w:id="0"/></w:r></w:p>`
+  const comment = `<w:comment w:id="0" w:author="Ann" w:initials="A">${line('Too low')}</w:comment>`
+  const word = await zipOf({
+    'word/document.xml': `<w:document ${namespace}><w:body>${text}</w:body></w:document>`,
+    'word/comments.xml': `<w:comments ${namespace}>${comment}</w:comments>`,
+  })
+  expect((await workspace.imports({ 'a.docx': word })).report).toEqual([])
+  expect(workspace.notes).toMatchObject([{ body: 'Offer', extras: { threads: [{ comments: ['Too low'] }] } }])
+})

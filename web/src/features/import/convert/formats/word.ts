@@ -1,8 +1,10 @@
 import type JSZip from 'jszip'
 import { asMarkdown } from '@/lib/paste/blocks'
+import { markdownOfText } from '@/lib/paste/convert'
 import { rename } from '@/lib/paste/dom'
 import { dateOf } from '../dates'
-import { type Found, type Loss, Rank } from '../note'
+import { type Found, type Loss, paragraphs, Rank } from '../note'
+import { hiddenThread } from '../threads'
 import { stemOf } from '../../read/paths'
 import { LeftOut } from '../../report/problem'
 import { ZipLister } from '../../read/zip'
@@ -20,7 +22,7 @@ const styleMap = [
   "p[style-name='Quote RTL'] => blockquote:fresh", // of our own export
 ]
 
-/** Reads a Word document. Its comments become footnotes. */
+/** Reads a Word document. Its comments become threads. */
 export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): Promise<Found> {
   const entries = await new ZipLister(content.length).entriesOf(new Blob([content])) // it is a zip file, and may be a bomb
   const [{ default: mammoth }, { default: Zip }] = await Promise.all([import('mammoth'), import('jszip')])
@@ -33,6 +35,7 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
   const page = await parsed(value.replace(insertMark, (_, at: string) => inserts[Number(at)] ?? ''))
   applyNumbers(page)
   markTasks(page)
+  const comments = takeComments(page)
   markFootnotes(page)
   for (const table of page.querySelectorAll('table')) table.setAttribute('role', 'table')
   const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length > 0 || inserts.includes('')
@@ -42,7 +45,7 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
     path,
     rank: Rank.document,
     title: stemOf(path),
-    hasHiddenComments: value.includes('id="comment-ref-'),
+    ...(comments.length ? { hiddenComments: paragraphs(...comments), threads: comments.map(hiddenThread) } : {}),
     ...(await bodyOf(page, seen, { losses })),
     tags: `${property('keywords')};${property('category')}`.split(/[,;]/),
     createdAt: dateOf(property('created')),
@@ -50,14 +53,28 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
   }
 }
 
-/** The converter writes footnotes, endnotes and comments as links to a list, and back. */
+/** The converter writes comments as links to a list of their own, and back. */
+function takeComments(page: Document): string[] {
+  for (const link of page.querySelectorAll('a[id^="comment-ref-"], a[href^="#comment-ref-"]')) {
+    if (link.parentElement?.matches('sup') && link.parentElement.childNodes.length === 1) link.parentElement.remove()
+    else link.remove()
+  }
+  const terms = [...page.querySelectorAll('dt[id^="comment-"]')]
+  const comments = terms.map(({ nextElementSibling: said }) =>
+    paragraphs(...[...said!.children].map(({ textContent }) => markdownOfText(textContent.trim()))),
+  )
+  terms[0]?.parentElement!.remove()
+  return comments.filter(Boolean)
+}
+
+/** The converter writes footnotes and endnotes as links to a list, and back. */
 function markFootnotes(page: Document): void {
-  const notes = new Map([...page.querySelectorAll('li[id], dt[id]')].map((note) => [`#${note.id}`, note]))
+  const notes = new Map([...page.querySelectorAll('li[id]')].map((note) => [`#${note.id}`, note]))
   let count = 0
   for (const link of page.querySelectorAll('a[id*="-ref-"]')) {
     const note = notes.get(link.getAttribute('href')!)
     if (!note?.parentNode) continue
-    const text = rename(note.localName === 'dt' ? note.nextElementSibling! : note, 'blockquote')
+    const text = rename(note, 'blockquote')
     text.querySelector(`a[href="#${link.id}"]`)?.remove()
     text.setAttribute('data-footnote', String(++count))
     page.body.append(text)
