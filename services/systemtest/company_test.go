@@ -230,6 +230,25 @@ func TestAGuestSeesWhatIsSharedWithThemAndNobodyElse(t *testing.T) {
 	})
 }
 
+func TestANoteListsTheInvitationsThatWillReachIt(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, bob := w.owner(), w.signUp("bob")
+	top := w.page(ann, "Handbook", "")
+	open, closed := w.page(ann, "Open", top), w.page(ann, "Closed", top)
+	below := w.page(ann, "Below", closed)
+	w.tell(ann, http.MethodPut, noteAt(closed, "/restricted"), nil)
+	w.tell(ann, http.MethodPost, "/api/v1/invitations",
+		fields{"email": "gwen@example.com", "guest": true, "share": fields{"noteId": top, "role": "viewer"}})
+
+	requireSaid(w, w.text(ann, noteAt(top, "/invitations")), "gwen@example.com", `"above":false`)
+	requireSaid(w, w.text(ann, noteAt(open, "/invitations")), "gwen@example.com", `"above":true`)
+	for _, id := range []string{closed, below} {
+		requireSaid(w, w.text(ann, noteAt(id, "/invitations")), `"items":[]`)
+	}
+	w.refused(bob, "not-found", http.MethodGet, noteAt(top, "/invitations"), nil)
+}
+
 func TestTheOwnerOfATreeGivesItAwayAndStaysAnEditor(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

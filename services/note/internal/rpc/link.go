@@ -64,8 +64,13 @@ func (l links) ListReaders(ctx context.Context, req *connect.Request[notev1.List
 		return nil, err
 	}
 	readers := &notev1.Readers{Present: len(may) > 0}
+	in, id := note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId())
+	if len(may) > 0 && req.Msg.GetWithGranting() {
+		if readers.AboveIds, err = l.notes.GrantingAbove(ctx, in, id); err != nil {
+			return nil, err
+		}
+	}
 	if len(may) == 0 {
-		in, id := note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId())
 		if readers.Present, err = l.notes.IsPresent(ctx, in, id); err != nil {
 			return nil, err
 		}

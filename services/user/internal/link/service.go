@@ -29,6 +29,8 @@ type Notes interface {
 	// Read returns the page of a link whose creator may share its note. Otherwise it returns ErrNoNote or
 	// errs.Forbidden.
 	Read(ctx context.Context, by Link, as Rendering) (Note, error)
+	// Granting returns the note and those above whose shares hold for it, or ErrNoNote if who does not see it.
+	Granting(ctx context.Context, in tenant.ID, note NoteID, who person.ID) ([]string, error)
 	// IsDeleted reports whether a note has been deleted permanently.
 	IsDeleted(ctx context.Context, in tenant.ID, note NoteID) (bool, error)
 	// Pages lists or searches the notes of a link, on the same condition.
@@ -127,11 +129,7 @@ func (l Links) Granting(ctx context.Context, by person.Actor, note NoteID) ([]st
 	if l.Notes == nil {
 		return nil, nil
 	}
-	may, err := l.Notes.MayShare(ctx, by.Workspace, note, by.ID)
-	if _, sees := may[by.ID]; err != nil || !sees {
-		return nil, cmp.Or[error](err, ErrNoNote)
-	}
-	return []string{string(note)}, nil
+	return l.Notes.Granting(ctx, by.Workspace, note, by.ID)
 }
 
 // RequireSharer returns an error unless the actor may share the note.

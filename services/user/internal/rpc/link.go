@@ -78,6 +78,20 @@ func (n *Notes) MayShare(ctx context.Context, in tenant.ID, note link.NoteID, pe
 	return may, nil
 }
 
+// Granting implements link.Notes.
+func (n *Notes) Granting(ctx context.Context, in tenant.ID, note link.NoteID, who person.ID) ([]string, error) {
+	res, err := n.links.ListReaders(ctx, connect.NewRequest(&notev1.ListReadersRequest{
+		WorkspaceId: string(in), NoteId: string(note), PersonIds: []string{string(who)}, WithGranting: true,
+	}))
+	if err != nil {
+		return nil, err
+	}
+	if len(res.Msg.GetReaders()) == 0 {
+		return nil, link.ErrNoNote
+	}
+	return append([]string{string(note)}, res.Msg.GetAboveIds()...), nil
+}
+
 // HasLost implements link.Notes.
 func (n *Notes) HasLost(ctx context.Context, in tenant.ID, note link.NoteID, who person.ID) (bool, error) {
 	request := &notev1.ListReadersRequest{

@@ -41,8 +41,7 @@ MIGRATE_DATABASE_URL_FILE: /var/run/noteworks/database-owner/url
 {{- .Values.database.existingSecret | default (printf "%s-note" (include "kit.peer" (list . "postgres"))) -}}
 {{- end -}}
 
-{{/* The Secret that encrypts webhooks, or "". If the database's Secret is your own, so is this one: the
-database may outlive the cluster, and with it a Secret that nobody knew to keep. */}}
+{{/* The Secret that encrypts webhooks, or "". */}}
 {{- define "note.webhooksSecret" -}}
 {{- $webhooks := .Values.webhooks | default dict -}}
 {{- if get $webhooks "existingSecret" -}}

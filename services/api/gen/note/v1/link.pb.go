@@ -184,6 +184,7 @@ type ListReadersRequest struct {
 	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	NoteId        string                 `protobuf:"bytes,2,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
 	PersonIds     []string               `protobuf:"bytes,3,rep,name=person_ids,json=personIds,proto3" json:"person_ids,omitempty"`
+	WithGranting  bool                   `protobuf:"varint,4,opt,name=with_granting,json=withGranting,proto3" json:"with_granting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -239,13 +240,22 @@ func (x *ListReadersRequest) GetPersonIds() []string {
 	return nil
 }
 
+func (x *ListReadersRequest) GetWithGranting() bool {
+	if x != nil {
+		return x.WithGranting
+	}
+	return false
+}
+
 type Readers struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Readers []*Reader              `protobuf:"bytes,1,rep,name=readers,proto3" json:"readers,omitempty"`
 	// The note has been deleted permanently.
 	Deleted bool `protobuf:"varint,2,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	// The note exists, and is not in the trash. Not set by 0.8.0 and earlier releases.
-	Present       bool `protobuf:"varint,3,opt,name=present,proto3" json:"present,omitempty"`
+	Present bool `protobuf:"varint,3,opt,name=present,proto3" json:"present,omitempty"`
+	// With with_granting: the notes above whose shares hold for it, the nearest first.
+	AboveIds      []string `protobuf:"bytes,4,rep,name=above_ids,json=aboveIds,proto3" json:"above_ids,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -299,6 +309,13 @@ func (x *Readers) GetPresent() bool {
 		return x.Present
 	}
 	return false
+}
+
+func (x *Readers) GetAboveIds() []string {
+	if x != nil {
+		return x.AboveIds
+	}
+	return nil
 }
 
 type Reader struct {
@@ -1138,16 +1155,18 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
 	"\x04size\x18\x03 \x01(\x03R\x04size\x12\x12\n" +
-	"\x04data\x18\x04 \x01(\fR\x04data\"o\n" +
+	"\x04data\x18\x04 \x01(\fR\x04data\"\x94\x01\n" +
 	"\x12ListReadersRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1d\n" +
 	"\n" +
-	"person_ids\x18\x03 \x03(\tR\tpersonIds\"h\n" +
+	"person_ids\x18\x03 \x03(\tR\tpersonIds\x12#\n" +
+	"\rwith_granting\x18\x04 \x01(\bR\fwithGranting\"\x85\x01\n" +
 	"\aReaders\x12)\n" +
 	"\areaders\x18\x01 \x03(\v2\x0f.note.v1.ReaderR\areaders\x12\x18\n" +
 	"\adeleted\x18\x02 \x01(\bR\adeleted\x12\x18\n" +
-	"\apresent\x18\x03 \x01(\bR\apresent\"B\n" +
+	"\apresent\x18\x03 \x01(\bR\apresent\x12\x1b\n" +
+	"\tabove_ids\x18\x04 \x03(\tR\baboveIds\"B\n" +
 	"\x06Reader\x12\x1b\n" +
 	"\tperson_id\x18\x01 \x01(\tR\bpersonId\x12\x1b\n" +
 	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\x9f\x02\n" +

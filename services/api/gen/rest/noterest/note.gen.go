@@ -1366,7 +1366,7 @@ type CreateFileParams struct {
 	// Id A UUID for the file. A second request with it continues the same file.
 	Id *string `form:"id,omitempty" json:"id,omitempty"`
 
-	// KeepMetadata Stores a picture as it is, with its place, time and camera. The first request decides for all parts.
+	// KeepMetadata Stores a file as it is, with its place, time and camera. The first request decides for all parts.
 	KeepMetadata *bool `form:"keepMetadata,omitempty" json:"keepMetadata,omitempty"`
 }
 

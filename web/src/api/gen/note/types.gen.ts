@@ -2666,7 +2666,7 @@ export type CreateFileData = {
          */
         id?: string;
         /**
-         * Stores a picture as it is, with its place, time and camera. The first request decides for all parts.
+         * Stores a file as it is, with its place, time and camera. The first request decides for all parts.
          */
         keepMetadata?: boolean;
     };
