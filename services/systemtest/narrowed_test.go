@@ -97,9 +97,10 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 }
 
 // exported returns the names and the contents of what c exports.
-func (a *attacked) exported(c *client.Client) string {
+func (a *attacked) exported(c *client.Client, query ...string) string {
 	a.t.Helper()
-	file := []byte(a.send(c.Token(), letter{method: http.MethodGet, path: "/api/v1/export"}).text)
+	path := "/api/v1/export" + strings.Join(query, "")
+	file := []byte(a.send(c.Token(), letter{method: http.MethodGet, path: path}).text)
 	z, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
 	a.must(err)
 	var all strings.Builder

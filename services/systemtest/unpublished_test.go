@@ -49,6 +49,8 @@ func TestVisitorsGetNeitherADraftNorTheNotesBelowUntilAnEditorClearsIt(t *testin
 	requireSaid(a.world, a.shown(a.ann, noteAt(draft, "")), `"draft":true`)
 	requireSaid(a.world, a.shown(a.ann, noteAt(below, "/public?withheld=true")), `"above":false`, `"draft":true`)
 
+	requireSaid(a.world, (&attacked{world: a.world}).exported(a.ann, "?note="+below), "unpublished: true")
+
 	a.tell(a.ann, http.MethodDelete, noteAt(draft, "/draft"), nil)
 	requireSaid(a.world, a.visit(link, below), "Open "+marker)
 }

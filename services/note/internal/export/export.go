@@ -105,6 +105,15 @@ func (a *Archive) writeNote(ctx context.Context, z *zip.Writer, n *note.Access) 
 	if err != nil {
 		return err
 	}
+	if a.paths[n.Parent] == "" { // a draft above it is not in the archive
+		above, err := postgres.Get(ctx, a.from.DB, a.actor.Workspace, func(tx *gorm.DB) (access.Path, error) {
+			return access.ReadPath(tx, n.ID)
+		})
+		if err != nil {
+			return err
+		}
+		n.Draft = above.HasDraft()
+	}
 	path := a.paths[n.ID]
 	body, files, err := a.relinkWithFiles(ctx, path, n.Body)
 	if err != nil {
