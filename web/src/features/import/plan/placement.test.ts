@@ -174,6 +174,7 @@ describe('what the source kept unpublished', () => {
     { 'Plan.md': '# Plan %%secret%%\n\nText' },
     { 'Plan.md': '# Plan <!-- secret -->' },
     { 'a.md': 'Text\n\n%%\nsecret' },
+    { 'Plan.md': '# Plan %% secret %%\n\nText\n\n%% later' },
     { 'a.md': 'Text\n\n<!-- secret\n\nmore' },
     { 'a.md': '{% comment %}secret{% endcomment %}' },
     { 'a.md': 'Text %% ![secret](data:image/png;base64,AAAA) %%' },
@@ -187,6 +188,17 @@ describe('what the source kept unpublished', () => {
     await workspace.imports(files)
     expect(JSON.stringify(workspace.notes)).toContain('secret')
     expect(published(workspace)).not.toContain('secret')
+  })
+
+  it.each([
+    'Intro\n\n::: mermaid\ngraph TD\n%% one\nA-->B\n%% two\n:::\n\nThe rest',
+    '{% raw %}{% comment %}{% endraw %}\n\nThe rest',
+    '%% TODO\n\nThe rest',
+  ])('does not take the rest of a text for a comment: %j', async (text) => {
+    const workspace = new Workspace()
+    await workspace.imports({ 'a.md': text })
+    expect(workspace.note('a')!.body).toContain('The rest')
+    expect(JSON.stringify(workspace.notes)).not.toContain('threads')
   })
 
   it('is not linked in the text if it is the original of a web page', async () => {

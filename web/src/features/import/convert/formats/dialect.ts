@@ -23,6 +23,8 @@ interface Read {
   attachments: Attachment[]
   anchors?: Record<string, string>
   hiddenComments?: string
+  /** It has a comment without an end. */
+  isDraft?: boolean
   threads?: ImportedThread[]
   losses: Loss[]
   seen: Seen
@@ -30,9 +32,13 @@ interface Read {
 
 /** Obsidian's name of a paragraph, at its end or on a line of its own. `x ^2` is none. */
 const blockId = /(?:^|[ \t])\^((?=[\d-]*[a-z]|\d{6})[a-z\d-]{3,})[ \t]*$/gim
-const hidden = /%%([^]*?)%%|<!--((?:(?!<!--)[^])*?)-->/g
-/** A comment of Liquid, and one without its end, which hides the rest of the text. */
-const otherHidden = /\{%-? *comment *-?%\}([^]*?)(?:\{%-? *endcomment *-?%\}|$(?![^]))|^[ \t]*(?:%%|<!--)([^]*)/gm
+/** Diagrams and Liquid's raw text, in which the marks of comments are none. */
+const literal = /^:::+ *mermaid[^]*?^:::|<(?:div|pre) class="mermaid">[^]*?<\/(?:div|pre)>|\{%-? *raw[^]*?endraw *-?%\}/
+const liquidComment = /\{%-? *comment *-?%\}([^]*?)\{%-? *endcomment *-?%\}/
+const comment = /%%([^]*?)%%|<!--((?:(?!<!--)[^])*?)-->/
+const hidden = new RegExp([literal, comment, liquidComment].map(({ source }) => source).join('|'), 'gm')
+/** Some programs hide the rest of the text behind it, and others show it. */
+const openComment = /\{%-? *comment *-?%\}|%%|^[ \t]*<!--/m
 /** As a link to a daily note, it would be no date. */
 const linkedDue = /([[(] *due::\s*|[📅📆🗓]\ufe0f?\s*)\[\[(\d{4}-\d\d-\d\d)\]\]/gu
 const dataAddress = /(?<=\]\(|src=")data:image\/[^\s")]+/g
@@ -43,15 +49,13 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   const text = new Masked(withoutIndentedBoxes(withoutGitBookTags(withEmptyItemsApart(source))))
   text.replace(linkedDue, (_, field, day) => field + day)
   const comments: string[] = []
-  text.replace(hidden, (_, obsidian?: string, html?: string) => {
-    const comment = (obsidian ?? html!).trim()
-    if (obsidian || !isSwitch(comment)) comments.push(withoutTasks(comment))
+  text.replace(hidden, (found, obsidian?: string, html?: string, liquid?: string) => {
+    const words = (obsidian ?? html ?? liquid)?.trim()
+    if (words === undefined) return found
+    if (html === undefined || !isSwitch(words)) comments.push(withoutTasks(words))
     return ''
   })
-  text.replace(otherHidden, (_, liquid?: string, rest?: string) => {
-    comments.push(withoutTasks((liquid ?? rest!).trim()))
-    return ''
-  })
+  const isDraft = openComment.test(text.text.replace(hidden, '')) || undefined
   const attachments: Attachment[] = []
   text.replace(dataAddress, (address) => attached(address, undefined, attachments) ?? address)
   const footnotes: string[] = []
@@ -82,7 +86,7 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   const aside = text.shown(paragraphs(...footnotes))
   const seen = { text: visible, aside, addresses: addressesIn(before), structure, isSource: true }
   const apart = said.length ? { hiddenComments: paragraphs(...said), threads: said.map(hiddenThread) } : {}
-  return { body, tags, blocks, attachments, anchors, ...apart, losses: leftMarks(own, handbook), seen }
+  return { body, tags, blocks, attachments, anchors, ...apart, isDraft, losses: leftMarks(own, handbook), seen }
 }
 
 /** Removed tags leave empty lines. */

@@ -69,7 +69,7 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
     aliases: [`title:${plainly(title)}`, ...ofPage.aliases, ...(front.peek(textsOf, 'aliases', 'alias') ?? [])],
     title,
     isOfSite: !!handbook,
-    isDraft: front.isDraft,
+    isDraft: front.isDraft || read.isDraft,
     isUntitled: !given && !isTitle,
     properties: front.properties(),
     start: front.rest.slice(0, 400),
