@@ -18,6 +18,7 @@ import SuggestionCompanions from './SuggestionCompanions.vue'
 import { useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
 import { isPending } from './suggestions'
+import { isTeamOnly } from './visibility'
 
 /** `gone` means of a suggestion that it is outdated. */
 const props = defineProps<{ note: Note; session: EditSession; thread: Thread; gone: boolean }>()
@@ -32,8 +33,7 @@ const canComment = computed(() => props.note.role !== 'viewer')
 const canEdit = computed(() => ['owner', 'editor'].includes(props.note.role))
 const canResolve = computed(() => canEdit.value || (canComment.value && props.thread.comments[0]?.author.id === account.user?.id))
 const suggests = computed(() => props.thread.replacement !== undefined)
-/** A reply in the team's own thread stays among the team. */
-const isPrivate = computed(() => suggests.value || props.thread.comments.every((one) => one.public === false))
+const isPrivate = computed(() => isTeamOnly(props.thread))
 const pending = computed(() => isPending(props.thread))
 const words = computed(() => {
   if (pending.value) return t(props.gone ? 'suggestions.outdated' : 'suggestions.pending')
