@@ -71,6 +71,22 @@ func AddAfter(tx *gorm.DB, j Job, delay time.Duration) error {
 	return nil
 }
 
+// AddUnlessWaiting is AddAfter, unless the workspace has an equal job that has not begun, and has half of the delay
+// left. A burst of changes then causes a few runs.
+func AddUnlessWaiting(tx *gorm.DB, j Job, delay time.Duration) error {
+	const unlessWaiting = `
+where not exists (select from river_job where workspace_id = current_setting('noteworks.workspace_id')::uuid
+	and kind = $1 and args = $3::text::jsonb and finalized_at is null and attempted_at is null
+	and greatest(scheduled_at, now()) >= now() + make_interval(secs => $6) / 2)`
+	ctx := tx.Statement.Context
+	_, args := Statement(ctx, j)
+	_, err := tx.Statement.ConnPool.ExecContext(ctx, insertLater+unlessWaiting, append(args, delay.Seconds())...)
+	if err != nil {
+		return fmt.Errorf("add job %s: %w", j.Kind(), err)
+	}
+	return nil
+}
+
 // AddOnce is Add, unless the workspace has an equal job that is not finished. That one may be running,
 // so AddOnce is for periodic work.
 func AddOnce(tx *gorm.DB, j Job) error {

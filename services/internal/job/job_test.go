@@ -86,6 +86,20 @@ func TestAJobRunsInTheWorkspaceAndTheTraceOfItsCauseIfThatCommits(t *testing.T) 
 	}
 }
 
+func TestABurstAddsOneJobThatWaits(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	for _, delay := range []time.Duration{0, 0, time.Hour, time.Hour, 0} {
+		add := func(tx *gorm.DB) error { return job.AddUnlessWaiting(tx, greet{"ann"}, delay) }
+		if err := w.db.DB.InWorkspace(t.Context(), w.workspace, add); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if n := w.db.Count(t, "select count(*) from river_job"); n != 2 {
+		t.Errorf("%d jobs, want one for now and one for later", n)
+	}
+}
+
 func TestAFailingJobBlocksNoOtherAndAMetricNamesIt(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -27,5 +27,5 @@ func AddCheckLinks(tx *gorm.DB, delay time.Duration) error {
 	if n, err := postgres.Count(tx.Table("links").Where("site = ''")); err != nil || n == 0 {
 		return err
 	}
-	return job.AddAfter(tx, CheckLinks{}, delay)
+	return job.AddUnlessWaiting(tx, CheckLinks{}, delay)
 }
