@@ -400,7 +400,7 @@ CREATE TABLE public.invitations (
     expires_at timestamp with time zone NOT NULL,
     guest jsonb,
     created_by uuid,
-    mailed_hash bytea,
+    mailed_hashes bytea,
     member_shares jsonb,
     mail text DEFAULT ''::text NOT NULL
 );

@@ -87,7 +87,8 @@ func (d door) keepsStrangersOut(t *testing.T, ownerEmail, ownerPassword string) 
 	must(t, err)
 
 	signUp := func(email, more string) string {
-		return fmt.Sprintf(`POST /api/v1/auth/register {"email":%q,"name":"Eve","password":%q%s}`, email, password, more)
+		const way = `POST /api/v1/auth/register {"email":%q,"name":"Eve","password":%q%s}`
+		return fmt.Sprintf(way, email, password, more)
 	}
 	ways := []string{
 		signUp("eve@example.com", ""), signUp("ceo@example.org", ""), signUp("guest@example.org", ""),
@@ -104,13 +105,15 @@ func (d door) keepsStrangersOut(t *testing.T, ownerEmail, ownerPassword string) 
 	}
 	for _, host := range []string{d.host, "localhost:8080", "acme.localhost:8080", "127.0.0.1"} {
 		for _, way := range ways {
-			if status, answer := d.try(t, host, way); status < 400 || status >= 500 || strings.Contains(answer, secret) {
+			status, answer := d.try(t, host, way)
+			if status < 400 || status >= 500 || strings.Contains(answer, secret) {
 				t.Errorf("%s at %s: %d %s", way, host, status, answer)
 			}
 		}
 	}
 	var people struct{ Items []json.RawMessage }
-	if _, err = owner.Do(ctx, http.MethodGet, "/api/v1/users", nil, nil, &people); err != nil || len(people.Items) != 1 {
+	_, err = owner.Do(ctx, http.MethodGet, "/api/v1/users", nil, nil, &people)
+	if err != nil || len(people.Items) != 1 {
 		t.Errorf("the people are %s: %v", people.Items, err)
 	}
 	code, err := owner.Invite(ctx, "bob@example.org")

@@ -60,7 +60,7 @@ paths:
     post:
       operationId: sendInvitation
       summary: Ask for an invitation by e-mail, for an address at one of the workspace's domains
-      description: If the address has an open invitation, the e-mail has a second link to that one.
+      description: If the address has an open invitation, the e-mail has another link to that one.
       security: []
       requestBody:
         required: true

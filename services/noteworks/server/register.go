@@ -62,7 +62,7 @@ func (s *Server) apply(ctx context.Context, workspaces workspacev1connect.Worksp
 		Policy: &workspacev1.Policy{
 			SignUp: s.options.SignUp.GetSignUp(), EmailDomains: s.options.SignUp.GetEmailDomains(), SearchLanguages: s.options.SearchLanguages,
 		},
-		BeginsByInvitation: s.options.public(),
+		BeginsByInvitation: s.options.public() && s.recovery == nil, // a recovery keeps the archive's rule
 	}))
 	if err != nil {
 		return applied{}, err

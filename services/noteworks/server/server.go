@@ -217,7 +217,8 @@ func (s *Server) startServices(ctx context.Context) error {
 		defer cancel()
 		return launch(ctx, e.service, e.settings)
 	}
-	for _, e := range environments(s.addresses, s.nats.Load().URL(), s.database, s.secrets, s.options.Web, s.door(), s.localSettings()) {
+	nats, local := s.nats.Load().URL(), s.localSettings()
+	for _, e := range environments(s.addresses, nats, s.database, s.secrets, s.options.Web, s.door(), local) {
 		if e.service == "gateway" {
 			if err := s.finishRecovery(ctx); err != nil {
 				return err

@@ -15,7 +15,10 @@ type environmentOf struct {
 }
 
 // environments returns the services' environments in the order of their start.
-func environments(a addresses, nats string, database func(name, role, password string) string, s *secrets, web string, d door, local map[string]string) []environmentOf {
+func environments(
+	a addresses, nats string, database func(name, role, password string) string, s *secrets, web string, d door,
+	local map[string]string,
+) []environmentOf {
 	common := func(service string) map[string]string {
 		return map[string]string{
 			"OPS_ADDR":        "127.0.0.1:0",

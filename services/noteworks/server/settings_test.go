@@ -69,7 +69,8 @@ func TestSettingsFromFilesReplaceTheProgramsDefaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	private, public := New(Options{}, process, nil, nil), New(Options{URL: "https://notes.example.org"}, process, nil, nil)
-	for _, of := range environments(addresses{}, "", func(_, _, _ string) string { return "" }, &secrets{}, "", public.door(), private.localSettings()) {
+	database := func(_, _, _ string) string { return "" }
+	for _, of := range environments(addresses{}, "", database, &secrets{}, "", public.door(), private.localSettings()) {
 		want := settings{"given", "given", "127.0.0.0/8", "", "given"}
 		if of.service == "gateway" {
 			want.Proxies, want.Origins = "given", "https://notes.example.org,given"

@@ -18,7 +18,8 @@ import (
 func (s *Server) welcome(out io.Writer) {
 	say(out, "\nNoteworks is running.\n")
 	for _, w := range s.applied {
-		_, _ = fmt.Fprintf(out, "  URL       %s\n  E-mail    %s\n  %s\n  Sign-up   %s\n\n", s.url(w.GetSlug()), w.owner.GetEmail(), s.howToSignIn(w), whoCanJoin(w))
+		_, _ = fmt.Fprintf(out, "  URL       %s\n  E-mail    %s\n  %s\n  Sign-up   %s\n\n",
+			s.url(w.GetSlug()), w.owner.GetEmail(), s.howToSignIn(w), whoCanJoin(w, isSet(s.lookup, "OIDC_ISSUER")))
 	}
 	if s.demoHint != "" {
 		say(out, s.demoHint+"\n")
@@ -61,7 +62,7 @@ func (s *Server) resetCommand(slug, email string) string {
 	return command + " " + email
 }
 
-func whoCanJoin(w applied) string {
+func whoCanJoin(w applied, hasProvider bool) string {
 	who := "anybody who reaches it"
 	switch policy := w.GetPolicy(); {
 	case policy.GetSignUp() == workspacev1.SignUp_SIGN_UP_CLOSED:
@@ -72,6 +73,9 @@ func whoCanJoin(w applied) string {
 		who = "by invitation, from the page People"
 	case len(policy.GetEmailDomains()) > 0:
 		who = "verified addresses at " + strings.Join(policy.GetEmailDomains(), ", ")
+	}
+	if w.GetPolicy().GetProviderAdmits() && hasProvider {
+		who += "; the identity provider's people need none"
 	}
 	if w.GetSignUpFixed() {
 		return who + " (set by --sign-up)"

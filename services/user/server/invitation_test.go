@@ -116,7 +116,8 @@ func TestANoteIsAddedToAnInvitationWhichKeepsItsLinkAndItsKind(t *testing.T) {
 	}
 
 	events := w.since(func() { w.browser("default").join("bob@example.org", made.Code).Want(http.StatusCreated) })
-	if joined := events[0].Data; joined["guest"] == true || !strings.Contains(fmt.Sprint(joined["shares"]), "role:viewer") {
+	joined := events[0].Data
+	if joined["guest"] == true || !strings.Contains(fmt.Sprint(joined["shares"]), "role:viewer") {
 		t.Errorf("Bob joins as %v", joined)
 	}
 }

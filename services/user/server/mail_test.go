@@ -111,7 +111,8 @@ func TestAForgottenPasswordIsReplacedByALinkInAnEmail(t *testing.T) {
 		stranger.post("/api/v1/auth/send-password-reset", map[string]string{"email": email}).Want(http.StatusAccepted)
 	}
 	got := office.next()
-	if got.to != "ann@example.org" || got.subject != "New password for The default" || strings.Count(got.text, "\n") > 8 {
+	if got.to != "ann@example.org" || got.subject != "New password for The default" ||
+		strings.Count(got.text, "\n") > 8 {
 		t.Errorf("got %+v", got)
 	}
 	_, code, _ := strings.Cut(link.FindString(got.text), "http://localhost:8080/reset-password#reset=")
@@ -132,7 +133,8 @@ func TestWhoDoesNotReadNotificationsGetsAnEmailUnlessTheyStopIt(t *testing.T) {
 	say := w.notes()
 	say(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 2}, &notev1.NotificationsMissed{PersonId: newID(t), Count: 1})
 	got := office.next()
-	if got.to != "ann@example.org" || got.subject != "2 unread notifications in The default" || !strings.Contains(got.text, "http://localhost:8080/inbox") {
+	if got.to != "ann@example.org" || got.subject != "2 unread notifications in The default" ||
+		!strings.Contains(got.text, "http://localhost:8080/inbox") {
 		t.Errorf("got %+v", got)
 	}
 	var me struct{ NotificationMail bool }
@@ -181,7 +183,8 @@ func TestAnInvitationGoesOutInTheLanguageOfTheRequest(t *testing.T) {
 		r.Header.Set("Accept-Language", "de-AT,de;q=0.9,en;q=0.8")
 	}).Want(http.StatusCreated).Decode(&made)
 	got := office.next()
-	if !made.Sent || got.to != "bob@example.org" || got.subject != "Einladung zu The default" || !strings.Contains(got.text, "Olga default lädt dich ein") {
+	if !made.Sent || got.to != "bob@example.org" || got.subject != "Einladung zu The default" ||
+		!strings.Contains(got.text, "Olga default lädt dich ein") {
 		t.Errorf("%+v, got %+v", made, got)
 	}
 	if want := "http://localhost:8080/sign-up#invitation=" + made.Code; link.FindString(got.text) != want {

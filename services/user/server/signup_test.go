@@ -129,7 +129,13 @@ func TestARuleForDomainsAdmitsAddressesThatAnEmailHasVerified(t *testing.T) {
 	owner.admit("open", "example.org", "müller.example").Want(http.StatusOK)
 
 	stranger.join("ceo@example.org", "").Problem(http.StatusForbidden, "invitation-sent")
-	stranger.join("ceo@example.org", office.code("ceo@example.org")).Want(http.StatusCreated)
+	first := office.code("ceo@example.org")
+	stranger.askForInvitation("ceo@example.org").Want(http.StatusAccepted)
+	stranger.opens(office.code("ceo@example.org")).Want(http.StatusOK)
+	stranger.join("ceo@example.org", first).Want(http.StatusCreated)
+	stranger.askForInvitation("dan@example.org").Want(http.StatusAccepted)
+	office.code("dan@example.org")
+	stranger.join("dan@example.org", owner.joinLink(1).Code).Want(http.StatusCreated)
 	stranger.askForInvitation("ceo@example.org").Want(http.StatusAccepted) // which tells nobody of the account
 	stranger.askForInvitation("eve@example.com").Problem(http.StatusForbidden, "email-domain-not-allowed")
 
@@ -137,6 +143,9 @@ func TestARuleForDomainsAdmitsAddressesThatAnEmailHasVerified(t *testing.T) {
 	code := office.code("ann@xn--mller-kva.example")
 	owner.admit("open", "example.org").Want(http.StatusOK)
 	stranger.join("ann@müller.example", code).Problem(http.StatusForbidden, "invitation-invalid")
+	if open := owner.invitations("").Items; len(open) > 0 {
+		t.Errorf("the list has %+v", open)
+	}
 }
 
 func TestAGuestWhoAsksForAnInvitationStaysAGuest(t *testing.T) {
@@ -145,7 +154,8 @@ func TestAGuestWhoAsksForAnInvitationStaysAGuest(t *testing.T) {
 	w := startWorld(t, office.settings)
 	owner, gus := w.owner("default"), w.browser("default")
 	owner.admit("open", "example.org").Want(http.StatusOK)
-	owner.post("/api/v1/invitations", map[string]any{"email": "gus@example.org", "guest": true}).Want(http.StatusCreated)
+	owner.post("/api/v1/invitations", map[string]any{"email": "gus@example.org", "guest": true}).
+		Want(http.StatusCreated)
 	first := office.code("gus@example.org")
 	gus.askForInvitation("gus@example.org").Want(http.StatusAccepted)
 	second := office.code("gus@example.org")

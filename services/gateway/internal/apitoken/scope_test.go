@@ -37,7 +37,10 @@ func TestEveryOperationNeedsAScope(t *testing.T) {
 		"get /api/v1/notes/{id}/links": "read", "post /api/v1/notes/{id}/links": "write", "delete /api/v1/notes/{id}/links/{linkId}": "write",
 
 		"get /api/v1/notes/{id}/sites": "read", "get /api/v1/sites": "admin", "delete /api/v1/sites/{name}": "admin",
-		"get /api/v1/users/{userId}/links": "admin",
+		"get /api/v1/users/{userId}/links": "admin", "get /api/v1/notes/{id}/invitations": "read",
+
+		"put /api/v1/notes/{id}/invitations/{invitationId}":    "write",
+		"delete /api/v1/notes/{id}/invitations/{invitationId}": "write",
 	}
 	for _, o := range operations(openapi.User) {
 		if strings.Contains(o, "/api/v1/auth/") || strings.HasSuffix(o, "/api/v1/workspace") || strings.Contains(o, "/api/v1/links/") {

@@ -19,8 +19,11 @@ func TestRulesForJoining(t *testing.T) {
 		code       onetime.Code
 		want       string
 	}{
-		"anybody":                           {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open}}, "", ""},
-		"who types a domain":                {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open, EmailDomains: domains}}, "", "email-not-verified"},
+		"anybody": {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open}}, "", ""},
+		"who types a domain": {
+			admission.Conditions{Rules: admission.Rules{SignUp: admission.Open, EmailDomains: domains}},
+			"", "email-not-verified",
+		},
 		"a stranger":                        {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open, EmailDomains: domains[:1]}}, "", "email-domain-not-allowed"},
 		"a stranger who guesses":            {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open, EmailDomains: domains[:1]}}, code, "invitation-invalid"},
 		"a stranger who is invited":         {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open, EmailDomains: domains[:1]}, Invited: true}, code, ""},

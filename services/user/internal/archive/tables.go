@@ -50,7 +50,8 @@ func Tables() []pgcopy.Table {
 		{
 			Name: "invitations", Order: "id",
 			Columns: []string{
-				"id", "email", "code_hash", "created_at", "expires_at", "guest", "created_by", "mailed_hash", "member_shares",
+				"id", "email", "code_hash", "created_at", "expires_at", "guest", "created_by",
+				"mailed_hashes", "member_shares",
 			},
 			// Earlier archives do not say who has invited.
 			In: map[string]string{"created_by": `coalesce(r.created_by,

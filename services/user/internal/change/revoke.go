@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 )
@@ -70,6 +71,17 @@ func sites(tx *gorm.DB, r revocation) ([]Event, error) { return nil, ReleaseSite
 // invitations include the join link.
 func invitations(tx *gorm.DB, r revocation) ([]Event, error) {
 	return RevokeInvitations(tx.Where("created_by = ?", r.person), r.by)
+}
+
+// requestedBeyond is the invitations that people have requested themselves, and that a policy does not allow.
+func requestedBeyond(p *workspacev1.Policy) credential {
+	return func(tx *gorm.DB, _ revocation) ([]Event, error) {
+		requested := tx.Where("code_hash = ''")
+		if domains := p.GetEmailDomains(); p.GetSignUp() == workspacev1.SignUp_SIGN_UP_OPEN && len(domains) > 0 {
+			requested = requested.Where("split_part(email, '@', 2) not in ?", domains)
+		}
+		return RevokeInvitations(requested, "")
+	}
 }
 
 // passwordLink is the link for the person's own password.

@@ -158,6 +158,9 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 		f.records(audit.GroupDeleted, audit.Group, e.Group).ObjectName = string(e.Name)
 	case WorkspaceApplied:
 		f.publishes(e.State)
+		if slices.Contains(e.Settings, "signUp") || slices.Contains(e.Settings, "emailDomains") {
+			f.revoke = revocation{}.silently(requestedBeyond(e.State.GetPolicy()))
+		}
 		switch {
 		case e.Repeated:
 		case e.State.GetPolicy().GetMoving(): // the log is in the other stack

@@ -36,11 +36,11 @@ type Invitation struct {
 	Email     person.Email
 	// CodeHash is empty if the person has requested the invitation themselves.
 	CodeHash []byte
-	// MailedHash is of the code that they have requested; nil if they have not.
-	MailedHash []byte
-	CreatedBy  person.ID `gorm:"default:null"`
-	CreatedAt  time.Time
-	ExpiresAt  time.Time
+	// MailedHashes are those of the latest codes that they have requested, one behind the other.
+	MailedHashes []byte
+	CreatedBy    person.ID `gorm:"default:null"`
+	CreatedAt    time.Time
+	ExpiresAt    time.Time
 	// Guest is nil for a member.
 	Guest        *Guest                `gorm:"serializer:json"`
 	MemberShares []person.PendingShare `gorm:"serializer:json"`

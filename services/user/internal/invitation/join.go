@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/hex"
 
 	"gorm.io/gorm"
 
@@ -17,13 +18,8 @@ import (
 )
 
 func (i *Invitation) has(code onetime.Code) bool {
-	return code != onetime.None && (bytes.Equal(i.CodeHash, code.Hash()) || bytes.Equal(i.MailedHash, code.Hash()))
-}
-
-// holds reports whether the invitation is good under the rules. One that the person has requested ends with
-// the rule that allowed it.
-func (i *Invitation) holds(rules admission.Rules) bool {
-	return len(i.CodeHash) > 0 || rules.Allows(i.Email)
+	hash := code.Hash()
+	return code != onetime.None && (bytes.Equal(i.CodeHash, hash) || bytes.Contains(i.MailedHashes, hash))
 }
 
 // Check returns the reason to refuse a join request. It also returns the address's invitation, or the zero
@@ -43,7 +39,8 @@ func (s Invitations) Check(tx *gorm.DB, r admission.JoinRequest) (own Invitation
 	// The lock makes a revocation wait for the person who is joining, or the other way round.
 	var open []Invitation
 	err = postgres.ForUpdate(tx).Where("expires_at > ?", r.At).
-		Where("email in ? or (email = ? and code_hash = ?)", r.Email.Spellings(), Anybody, r.Code.Hash()).Find(&open).Error
+		Where("email in ? or (email = ? and code_hash = ?)", r.Email.Spellings(), Anybody, r.Code.Hash()).
+		Find(&open).Error
 	if err != nil {
 		return own, err
 	}
@@ -51,8 +48,10 @@ func (s Invitations) Check(tx *gorm.DB, r admission.JoinRequest) (own Invitation
 		switch {
 		case i.Email == Anybody:
 			found.JoinLink = true
-		case i.holds(found.Rules) && !found.Invited:
-			own, found.Pending, found.Invited = i, true, r.Verified || i.has(r.Code)
+		case !found.Invited:
+			own, found.Invited = i, r.Verified || i.has(r.Code)
+			// Anybody can request one for this address, which must not keep its owner out.
+			found.Pending = len(i.CodeHash) > 0 || len(i.Shares()) > 0
 		}
 	}
 	return own, found.Admit(r)
@@ -85,13 +84,11 @@ func Join(tx *gorm.DB, p person.Person, shares ...person.PendingShare) ([]change
 // OfCode returns the invitation or the join link with this code, or admission.ErrInvitationInvalid.
 func (s Invitations) OfCode(ctx context.Context, in tenant.ID, code onetime.Code) (Invitation, error) {
 	return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (Invitation, error) {
-		rules, err := workspace.ReadAdmission(tx, s.Local)
-		if err != nil {
-			return Invitation{}, err
-		}
-		open := tx.Where("? in (code_hash, mailed_hash) and expires_at > ?", code.Hash(), s.DB.Now())
+		hash := hex.EncodeToString(code.Hash()) // behind a bracket, gorm would take bytes for a list
+		open := tx.Where("expires_at > ?", s.DB.Now()).
+			Where("position(decode(?, 'hex') in code_hash || coalesce(mailed_hashes, '')) > 0", hash)
 		i, err := postgres.Take[Invitation](open, admission.ErrInvitationInvalid)
-		if err != nil || !i.has(code) || !i.holds(rules) {
+		if err != nil || !i.has(code) {
 			return Invitation{}, cmp.Or[error](err, admission.ErrInvitationInvalid)
 		}
 		return i, nil

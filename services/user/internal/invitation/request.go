@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -21,8 +22,12 @@ import (
 // make room.
 const maxRequested = 1000
 
+// maxMailed is how many of the codes that were requested for one address work.
+const maxMailed = 10
+
 // Request mails an invitation to an address that the rules allow, which verifies it. If the address has an open
-// invitation, that one gets a second code and stays as it is. If it has an account, nothing happens.
+// invitation, that one gets a further code and stays as it is. If it has an account, nothing happens.
+// A requested invitation is revoked with the rule that allowed it.
 func (s Invitations) Request(ctx context.Context, in tenant.ID, email person.Email, post mail.Post) error {
 	code, now := onetime.New(), s.DB.Now()
 	return change.Do(ctx, s.DB, in, func(tx *gorm.DB) ([]change.Event, error) {
@@ -47,7 +52,9 @@ func (s Invitations) Request(ctx context.Context, in tenant.ID, email person.Ema
 			}
 		}
 		requested := change.InvitationRequested{Invitation: string(i.ID), Email: email, Code: code, Post: post}
-		return []change.Event{requested}, tx.Model(&i).Updates(Invitation{MailedHash: code.Hash(), Mail: mail.Waiting}).Error
+		hashes := slices.Concat(code.Hash(), i.MailedHashes)
+		changed := Invitation{MailedHashes: hashes[:min(len(hashes), maxMailed*len(code.Hash()))], Mail: mail.Waiting}
+		return []change.Event{requested}, tx.Model(&i).Updates(changed).Error
 	})
 }
 

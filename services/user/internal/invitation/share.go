@@ -110,7 +110,8 @@ type Pending struct {
 // PendingOf returns the shares of these notes, in their order. The caller checks that the actor may know them.
 func (s Invitations) PendingOf(ctx context.Context, by person.Actor, notes []string) ([]Pending, error) {
 	open, err := postgres.List[Invitation](ctx, s.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
-		return tx.Where("expires_at > ? and coalesce(guest -> 'shares', member_shares) is not null", s.DB.Now()).Order("email")
+		return tx.Where("expires_at > ? and coalesce(guest -> 'shares', member_shares) is not null", s.DB.Now()).
+			Order("email")
 	})
 	var found []Pending
 	for _, note := range notes {

@@ -75,7 +75,7 @@ func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wo
 	err := tx.Table("people p").
 		Select("p.email", "coalesce(s.origin, p.mail_origin) as origin",
 			"coalesce(nullif(p.language, ''), s.language, p.mail_language) as language", "w.title as workspace").
-		Joins("join workspaces w on w.id = p.workspace_id").
+		Joins("join workspaces w on own(w.id)").
 		Joins("left join sessions s on own(s.workspace_id) and s.person_id = p.id and s.origin <> ''").
 		Where("p.id = ? and p.active and not p.mail_muted and coalesce(s.origin, p.mail_origin) is not null", who).
 		Order("s.created_at desc").Limit(1).Find(&to).Error

@@ -67,7 +67,8 @@ func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvit
 	if err != nil {
 		return nil, err
 	}
-	params := invitation.CreateParams{Email: request.Body.Email, Guest: as, Replace: *cmp.Or(request.Body.Replace, new(true))}
+	replace := *cmp.Or(request.Body.Replace, new(true))
+	params := invitation.CreateParams{Email: request.Body.Email, Guest: as, Replace: replace}
 	made, code, err := a.Invitations.Invite(ctx, me, params, post.For(me.Person))
 	if err != nil {
 		return nil, err

@@ -65,7 +65,8 @@ func (s *Sessions) SendReset(ctx context.Context, in tenant.ID, email person.Ema
 	code := onetime.New()
 	return change.Do(ctx, s.DB, in, func(tx *gorm.DB) ([]change.Event, error) {
 		nobody := person.Person{ID: postgres.NewID[person.ID](), Active: true} // causes the same work, and a message without a recipient
-		was, err := postgres.Take[person.Person](postgres.ForUpdate(tx).Where("email in ? and active", email.Spellings()), nil)
+		query := postgres.ForUpdate(tx).Where("email in ? and active", email.Spellings())
+		was, err := postgres.Take[person.Person](query, nil)
 		if err != nil {
 			return nil, err
 		}

@@ -68,7 +68,9 @@ async function invite() {
       <p class="text-s text-muted" role="status">{{ $t('share.nobody') }} {{ $t('guests.hint') }}</p>
       <div class="flex flex-wrap items-center justify-between gap-2">
         <GuestDays v-model="days" />
-        <AppButton kind="primary" class="min-h-10" :busy="busy" :disabled="busy" @click="submit">{{ $t('guests.invite') }}</AppButton>
+        <AppButton kind="primary" class="min-h-10" :busy="busy" :disabled="busy" @click="submit">
+          {{ $t('guests.invite') }}
+        </AppButton>
       </div>
     </div>
   </div>

@@ -61,5 +61,6 @@ func (h *Handlers) OpenInvitation(
 		return nil, err
 	}
 	c.Header("Cache-Control", "no-store")
-	return userrest.OpenInvitation200JSONResponse{Email: call.UnlessZero(string(found.Email)), Guest: found.Guest != nil}, nil
+	email := call.UnlessZero(string(found.Email))
+	return userrest.OpenInvitation200JSONResponse{Email: email, Guest: found.Guest != nil}, nil
 }
