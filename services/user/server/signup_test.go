@@ -136,7 +136,7 @@ func TestARuleForDomainsAdmitsAddressesThatAnEmailHasVerified(t *testing.T) {
 	stranger.askForInvitation("dan@example.org").Want(http.StatusAccepted)
 	office.code("dan@example.org")
 	stranger.join("dan@example.org", owner.joinLink(1).Code).Want(http.StatusCreated)
-	stranger.askForInvitation("ceo@example.org").Want(http.StatusAccepted) // which tells nobody of the account
+	stranger.askForInvitation(ownerEmail("default")).Want(http.StatusAccepted) // which hides the account
 	stranger.askForInvitation("eve@example.com").Problem(http.StatusForbidden, "email-domain-not-allowed")
 
 	stranger.askForInvitation("ann@müller.example").Want(http.StatusAccepted)
