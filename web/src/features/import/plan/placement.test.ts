@@ -201,6 +201,12 @@ describe('what the source kept unpublished', () => {
     expect(JSON.stringify(workspace.notes)).not.toContain('threads')
   })
 
+  it('keeps the comment of a heading apart from a mark without an end', async () => {
+    const workspace = new Workspace()
+    await workspace.imports({ 'Plan.md': '# Plan %% secret %%\n\n%% later\n\nThe rest' })
+    expect(workspace.note('Plan')!.body.trim()).toBe('%% later\n\nThe rest')
+  })
+
   it('is not linked in the text if it is the original of a web page', async () => {
     const workspace = new Workspace()
     await workspace.imports({ 'a.html': '<p>Hi<img src="data:image/png;base64,%"></p><!-- secret -->' })

@@ -144,7 +144,9 @@ export function splitHeading(text: string): { heading?: string; below?: string }
   const [, marked, underlined, below = ''] = /^\s*(?:# +(.+?)(?: +#+)?|(\w.*)\n={3,} *)(?:\n([^]*))?$/.exec(text.slice(comments.length)) ?? []
   const heading = marked ?? underlined
   if (heading === undefined) return {}
-  const moved = [comments, ...(heading.match(hiddenInHeading) ?? [])].filter(Boolean)
+  // As HTML, their marks cannot pair with one in the text.
+  const asHtml = (comment: string) => `<!--${comment.replace(/%%|<!--|-->/g, '')}-->`
+  const moved = [comments, ...(heading.match(hiddenInHeading) ?? []).map(asHtml)].filter(Boolean)
   return { heading: heading.replace(hiddenInHeading, '').trim(), below: [below, ...moved].join('\n\n') }
 }
 
