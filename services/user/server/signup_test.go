@@ -126,7 +126,7 @@ func TestARuleForDomainsAdmitsAddressesThatAnEmailHasVerified(t *testing.T) {
 	w := startWorld(t, office.settings)
 	owner, stranger := w.owner("default"), w.browser("default")
 	stranger.askForInvitation("ceo@example.org").Problem(http.StatusConflict, "no-email-domains")
-	owner.admit("open", "example.org", "müller.example").Want(http.StatusOK)
+	owner.admit("open", "example.org", "müller.example", "default.example").Want(http.StatusOK)
 
 	stranger.join("ceo@example.org", "").Problem(http.StatusForbidden, "invitation-sent")
 	first := office.code("ceo@example.org")

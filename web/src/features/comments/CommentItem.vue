@@ -13,7 +13,6 @@ import MarkdownView from '../reader/MarkdownView.vue'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import ReactionBar from './ReactionBar.vue'
-import { isTeamOnly } from './visibility'
 
 const props = defineProps<{ note: Note; thread: Thread; comment: Comment }>()
 const nameOf = useWriterName()
@@ -85,7 +84,7 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
       :note="note"
       v-model="changed"
       focused
-      :is-private="comment.public === false || isTeamOnly(thread)"
+      :is-private="!comment.public"
       :label="$t('comments.change')"
       :submit="$t('comments.save')"
       :busy="busy"

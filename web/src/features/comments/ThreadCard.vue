@@ -18,7 +18,6 @@ import SuggestionCompanions from './SuggestionCompanions.vue'
 import { useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
 import { isPending } from './suggestions'
-import { isTeamOnly } from './visibility'
 
 /** `gone` means of a suggestion that it is outdated. */
 const props = defineProps<{ note: Note; session: EditSession; thread: Thread; gone: boolean }>()
@@ -33,7 +32,8 @@ const canComment = computed(() => props.note.role !== 'viewer')
 const canEdit = computed(() => ['owner', 'editor'].includes(props.note.role))
 const canResolve = computed(() => canEdit.value || (canComment.value && props.thread.comments[0]?.author.id === account.user?.id))
 const suggests = computed(() => props.thread.replacement !== undefined)
-const isPrivate = computed(() => isTeamOnly(props.thread))
+/** A reply stays among the team, unless the thread has something by or for visitors. */
+const isPrivate = computed(() => suggests.value || !props.thread.comments.some((one) => one.public || one.guest))
 const pending = computed(() => isPending(props.thread))
 const words = computed(() => {
   if (pending.value) return t(props.gone ? 'suggestions.outdated' : 'suggestions.pending')
