@@ -8,14 +8,12 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/frontmatter"
-	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/mention"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/withheld"
 )
 
 // Amendment is an edit of the present text that nobody typed: an accepted suggestion, an assistant's work, or a
@@ -83,24 +81,19 @@ func (p *plan) credit(got *locked, c history.Credit) {
 // amend changes the text.
 func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened change.Changed, err error) {
 	l.before.body = l.Body
-	if l.Body, err = a.Change.Apply(l.Body); err != nil {
+	body, err := a.Change.Apply(l.Body)
+	if err != nil {
 		return happened, invalidChange(err)
 	}
-	if len(l.Body) > note.MaxBody {
-		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
-	}
-	spans, err := withheld.Check(l.before.body, a.Change, l.Body, actor.MayShowWithheld)
-	if err != nil {
-		return happened, err
-	}
-	happened = change.Changed{Body: &l.Body, Before: l.before.body, Roles: map[note.PersonID]note.Role{}}
 	author, nothing := string(actor.Person), edit.Replace(a.Change.Len(), 0, 0, "")
 	for _, key := range a.Includes {
 		happened.Edits = append(happened.Edits, edit.Edit{Key: key, ActorID: author, Change: nothing})
 	}
-	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant, Withheld: spans}
-	happened.Edits = append(happened.Edits, own)
-	happened.Edits[0].BaseChecksum = edit.Checksum(l.before.body)
+	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant}
+	if err := changeText(&l.Note, &happened, own, body, guardFor(actor)); err != nil {
+		return happened, err
+	}
+	happened.Roles = map[note.PersonID]note.Role{}
 	for _, person := range mention.Candidates(a.Change.Inserted() + frontmatter.Find(l.Body).Text) {
 		if _, known := happened.Roles[person]; known {
 			continue

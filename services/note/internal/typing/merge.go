@@ -40,12 +40,10 @@ type merger struct {
 	// Now is the time after the waits for the queue and the lock.
 	Now time.Time
 
-	first   int32  // the note's version before the edits
-	body    string // the text before the edits
-	edits   []edit.Edit
-	typedAt time.Time // of the oldest edit
-	deleted int       // units
-	length  int       // of the text before the edits, in units
+	first   int32          // the note's version before the edits
+	event   change.Changed // with the edits so far
+	typedAt time.Time      // of the oldest edit
+	deleted int            // units
 }
 
 // merged is the result of merger.
@@ -60,13 +58,13 @@ type merged struct {
 // Add merges t with the edits before it. If t cannot be merged, the note stays as it was.
 func (m *merger) Add(t typed) error {
 	if m.first == 0 {
-		m.first, m.body = m.Note.Version, m.Note.Body
+		m.first, m.event = m.Note.Version, change.Changed{Before: m.Note.Body, Roles: m.Roles, Typed: true}
 	}
 	viewer := note.Access{Note: m.Note.Note, Viewer: t.By, Role: m.Roles[t.By]}
 	if err := viewer.May(note.ToEdit); err != nil {
 		return err
 	}
-	missed, err := m.Versions.After(t.Base, m.first, m.body)
+	missed, err := m.Versions.After(t.Base, m.first, m.event.Before)
 	if err != nil {
 		return err
 	}
@@ -84,23 +82,19 @@ func (m *merger) Add(t typed) error {
 	if err != nil {
 		return err
 	}
-	spans, err := m.checkWithheld(t, change, body, unseen)
-	if err != nil {
+	met := collision.Edit{Change: change, After: body, Earlier: m.earlier(t)}
+	check := func(_ string, change edit.Change, body string) ([]edit.Span, error) {
+		spans, err := m.checkWithheld(t, change, body, unseen)
+		return spans, cmp.Or(err, m.Remaining.Check(note.Usage{Bytes: int64(len(body) - len(m.event.Before))}))
+	}
+	own := edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change}
+	if err := changeText(&m.Note.Note, &m.event, own, body, check); err != nil {
 		return err
 	}
-	if err := m.Remaining.Check(note.Usage{Bytes: int64(len(body) - len(m.body))}); err != nil {
-		return err
-	}
-	if len(m.edits) == 0 {
-		m.length = change.Len()
-	}
-	if len(m.edits) == 0 || t.TypedAt.Before(m.typedAt) {
+	if m.typedAt.IsZero() || t.TypedAt.Before(m.typedAt) {
 		m.typedAt = t.TypedAt
 	}
-	met := collision.Edit{Change: change, After: body, Earlier: m.earlier(t)}
-	m.Note.Body = body
 	m.deleted += change.Deleted()
-	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change, Withheld: spans})
 	if len(met.Earlier) > 0 {
 		m.mend(t.By, met)
 	}
@@ -130,9 +124,10 @@ func (m *merger) mend(by note.PersonID, last collision.Edit) {
 	if change.Empty() {
 		return
 	}
-	if body, err := change.Apply(last.After); err == nil && len(body) <= note.MaxBody {
-		m.Note.Body = body
-		m.edits = append(m.edits, edit.Edit{Key: uuid.NewString(), ActorID: string(by), Change: change})
+	if body, err := change.Apply(last.After); err == nil {
+		mend := edit.Edit{Key: uuid.NewString(), ActorID: string(by), Change: change}
+		onlyMarks := func(string, edit.Change, string) ([]edit.Span, error) { return nil, nil }
+		_ = changeText(&m.Note.Note, &m.event, mend, body, onlyMarks) // if it is too long, the edit is saved without it
 	}
 }
 
@@ -154,9 +149,6 @@ func (m *merger) merge(key string, change edit.Change, missed history.Versions) 
 	if err != nil {
 		return change, "", invalidChange(err)
 	}
-	if len(body) > note.MaxBody {
-		return change, "", errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody).WithField("change")
-	}
 	return change, body, nil
 }
 
@@ -170,29 +162,21 @@ func invalidChange(err error) error {
 
 // made returns the version so far.
 func (m *merger) made() edit.Version {
-	return edit.Version{Version: int(m.first) + 1, Edits: m.edits, TypedAt: m.typedAt}
+	return edit.Version{Version: int(m.first) + 1, Edits: m.event.Edits, TypedAt: m.typedAt}
 }
 
 // Finish ends the version.
 func (m *merger) Finish() (merged, error) {
-	if len(m.edits) == 0 {
+	if len(m.event.Edits) == 0 {
 		return merged{first: m.first, versions: m.Versions}, nil
 	}
-	m.edits[0].BaseChecksum = edit.Checksum(m.body)
-	made, err := edit.NewVersion(int(m.first)+1, m.edits)
+	made, err := edit.NewVersion(int(m.first)+1, m.event.Edits)
 	if err != nil {
 		return merged{}, err
 	}
 	const much = 10 // UTF-16 units
-	body := m.Note.Body
-	return merged{
-		Event: change.Changed{
-			Body: &body, Before: m.body, Roles: m.Roles, Edits: m.edits, Typed: true,
-			Cleared: m.deleted >= much && 2*m.deleted >= m.length,
-		},
-		first:    m.first,
-		versions: append(m.Versions[:len(m.Versions):len(m.Versions)], made),
-	}, nil
+	m.event.Cleared = m.deleted >= much && 2*m.deleted >= m.event.Edits[0].Change.Len()
+	return merged{Event: m.event, first: m.first, versions: append(slices.Clip(m.Versions), made)}, nil
 }
 
 // Answer returns the versions after the one that t starts from, up to the one with t.

@@ -24,7 +24,6 @@ import (
 	"noteworks.dev/services/note/internal/mention"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/withheld"
 )
 
 // Queue has the use cases.
@@ -86,14 +85,14 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access), e.Previous.Check(&got.Access)); err != nil {
 			return err
 		}
-		edits, err := got.editsTo(*cmp.Or(e.Body, &got.Body), actor.MayShowWithheld)
+		happened, err := got.apply(actor, e, q.db.Now())
 		if err != nil {
 			return err
 		}
 		if e.Restored {
 			got.origin.source = id
 		}
-		return p.add(actor, got, got.apply(e, edits, q.db.Now()))
+		return p.add(actor, got, happened)
 	}}
 	if e.Body != nil {
 		one.size = len(*e.Body)
@@ -105,33 +104,27 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 	return after.Access, nil
 }
 
-// editsTo returns the edit that turns the text into body, or none if only the kind of line breaks differs.
-func (a *locked) editsTo(body string, mayShowWithheld bool) ([]edit.Edit, error) {
-	between := edit.Between(a.Body, body)
-	spans, err := withheld.Check(a.Body, between, body, mayShowWithheld)
-	if err != nil || between.Empty() {
-		return nil, err
-	}
-	e := edit.Edit{ActorID: string(a.Viewer), Change: between, BaseChecksum: edit.Checksum(a.Body), Withheld: spans}
-	return []edit.Edit{e}, nil
-}
-
 // apply applies a clean edit and returns the changed values; nil if there are none.
-func (a *locked) apply(e note.Edit, edits []edit.Edit, now time.Time) change.Event {
+func (a *locked) apply(actor note.Actor, e note.Edit, now time.Time) (change.Event, error) {
 	c := change.Changed{Before: a.Body, Roles: a.roles}
+	if e.Body != nil && *e.Body != a.Body {
+		own := edit.Edit{ActorID: string(a.Viewer), Change: edit.Between(a.Body, *e.Body)}
+		if err := changeText(&a.Note, &c, own, *e.Body, guardFor(actor)); err != nil {
+			return nil, err
+		}
+		if own.Change.Empty() { // only the kind of line breaks differs
+			c.Edits = nil
+		}
+	}
 	if e.Title != nil && *e.Title != a.Title {
 		a.Title, c.Title = *e.Title, e.Title
-	}
-	if e.Body != nil && *e.Body != a.Body {
-		c.Edits = edits
-		a.Body, c.Body = *e.Body, e.Body
 	}
 	if e.Tags != nil && !slices.Equal(*e.Tags, a.Tags) {
 		a.Tags, c.Tags = *e.Tags, e.Tags
 	}
 	if c.Title == nil && c.Body == nil && c.Tags == nil {
-		return nil
+		return nil, nil
 	}
 	a.Touch(now)
-	return c
+	return c, nil
 }
