@@ -1,6 +1,7 @@
 // Package collision mends what two edits of the same moment make of each other. Merging by characters keeps both, and
 // that can break the Markdown that each of them meant. Clients expect their edit as they have mapped it, so a mend
-// is a further edit in the same version. It adds and removes only marks.
+// is a further edit in the same version. It adds and removes only marks. The package also tells whether edits that
+// are further apart in time touch each other.
 package collision
 
 import (

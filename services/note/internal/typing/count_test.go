@@ -21,7 +21,7 @@ func TestTheEditsOfOneVersionCountTogetherAndCannotDeleteEachOthersText(t *testi
 		"delete around it": edit.Replace(1000, 0, 100, ""),
 		"delete more":      edit.Replace(1000, 500, 600, ""),
 	} {
-		e := typed{Edit: Edit{Change: one, Key: key}, By: "ann", At: now}
+		e := typed{Edit: Edit{Change: one, Key: key, TypedAt: now}, By: "ann", At: now}
 		e.Version = 1
 		if err := m.Add(e); err != nil {
 			t.Fatal(err)

@@ -8,20 +8,25 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/collision"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/withheld"
 )
 
-// lateAfter is the age up to which two edits count as typed at the same moment. The web app has it, too.
-const lateAfter = 3 * time.Second
+const (
+	// lateAfter is the age up to which two edits count as typed at the same moment.
+	lateAfter = 3 * time.Second
+	// maxStall is the age up to which an insertion may still be merged by characters.
+	maxStall = 30 * time.Second
+)
 
-// clampTypedAt limits a time that a client has given. Any age above lateAfter has the same effect, and an
+// clampTypedAt limits a time that a client has given. Any age above maxStall has the same effect, and an
 // earlier time would let history.ForgetEdits delete the edit too soon.
 func clampTypedAt(typedAt, now time.Time) time.Time {
 	if typedAt.IsZero() || typedAt.After(now) {
 		return now
 	}
-	return now.Add(-min(now.Sub(typedAt), 2*lateAfter))
+	return now.Add(-min(now.Sub(typedAt), 2*maxStall))
 }
 
 var errLate = errs.Conflict("edit-late", "The edit has missed another change. Send it as a late change.")
@@ -33,13 +38,36 @@ func (m *merger) unseen(t typed) (history.Versions, error) {
 	return slices.DeleteFunc(all, func(v edit.Version) bool { return !changesText(v) }), err
 }
 
-// isLate reports whether t or a version that it has missed is older than lateAfter. Only a client that says what it
-// has seen can send a late change.
-func (m *merger) isLate(t typed, unseen history.Versions) bool {
-	limit := m.Now.Add(-lateAfter)
-	return t.Seen != 0 && slices.ContainsFunc(unseen, func(v edit.Version) bool {
-		return v.TypedAt.Before(limit) || t.TypedAt.Before(limit)
-	})
+// isLate reports whether t must not be merged by characters with the versions that it has missed; merged is t after
+// those. A client that does not say what it has seen may be unable to send a late change, so it is refused less often.
+func (m *merger) isLate(t typed, merged collision.Edit, unseen history.Versions) bool {
+	oldest := t.TypedAt
+	for _, v := range unseen {
+		if v.TypedAt.Before(oldest) {
+			oldest = v.TypedAt
+		}
+	}
+	age := m.Now.Sub(oldest)
+	if len(unseen) == 0 || age <= lateAfter {
+		return false
+	}
+	merged.Earlier = nil
+	for _, v := range unseen {
+		for _, e := range v.Edits {
+			// Only the edit that t follows is surely from its editor. Its author may type on another device, too.
+			isSeen := v.Version == int(t.Version) && e.ActorID == string(t.By)
+			merged.Earlier = append(merged.Earlier, collision.Earlier{Change: e.Change, IsSeen: isSeen})
+		}
+	}
+	if t.Seen == 0 {
+		return collision.Overlaps(t.Change, merged.Earlier)
+	}
+	if age > maxStall {
+		return true
+	}
+	isFresh := m.Now.Sub(t.TypedAt) <= lateAfter
+	isInsertion := t.Change.Deleted() == 0 || isFresh && merged.OnlyInserts()
+	return !isInsertion || merged.Meets()
 }
 
 // checkWithheld is withheld.CheckTyped for an edit that may have missed others; change and body are t after those.

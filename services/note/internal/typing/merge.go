@@ -75,14 +75,14 @@ func (m *merger) Add(t typed) error {
 	if err != nil {
 		return err
 	}
-	if m.isLate(t, unseen) {
-		return errLate
-	}
 	change, body, err := m.merge(t.Key, t.Change, missed)
 	if err != nil {
 		return err
 	}
 	met := collision.Edit{Change: change, After: body, Earlier: m.earlier(t)}
+	if m.isLate(t, met, unseen) {
+		return errLate
+	}
 	check := func(_ string, change edit.Change, body string) ([]edit.Span, error) {
 		spans, err := m.checkWithheld(t, change, body, unseen)
 		return spans, cmp.Or(err, m.Remaining.Check(note.Usage{Bytes: int64(len(body) - len(m.event.Before))}))
