@@ -63,6 +63,32 @@ it('behind a proxy that stalls, both figures are offered, and nothing else needs
   for (const person of [ann, ben]) await shows(person, merged.replace('120', '150'))
 })
 
+it('behind a proxy that stalls, the words of two people stay in their sentence', async () => {
+  const network = await badNetwork(stack().url)
+  onTestFinished(network.close)
+  const ben = await signedUp('Ben')
+  const ann = await at(newAccount('Ann'), { baseURL: network.url })
+  ann.mayComplain(/WebSocket connection/)
+  await ann.signsUp()
+  await ben.writes('Offer', offer)
+  await ben.shares(ann.account, 'can edit')
+  await ben.closesDialog()
+  await ann.opens('Offer')
+  await shows(ann, offer)
+  await ann.page.getByRole('img', { name: /^Here now/ }).waitFor()
+
+  network.becomes('stalled')
+  await writesOn(ann)
+  await ben.cursorAfter('Please')
+  await ben.types(' do')
+  await ben.sees('Saved')
+  network.becomes('good')
+
+  for (const person of [ann, ben]) await shows(person, offer.replace('call us', 'do call us on any day'))
+  await ann.sees('Saved')
+  expect(await notice(ann).count()).toBe(0)
+})
+
 it('of two figures that are typed while the server restarts, one is saved and one offered', async () => {
   const own = await startStack()
   onTestFinished(own.stop)

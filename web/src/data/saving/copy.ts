@@ -40,8 +40,8 @@ export class Copy {
   private announced = 0
   /** The highest version that a recovery has lost. Its events, and those before, may still arrive. */
   private lostUpTo = 0
-  /** Since when others' edits may not have arrived; undefined while they do. */
-  private disconnectedAt: number | undefined
+  /** Live events do not arrive. */
+  private isDisconnected = false
   /** The versions that wait for the response to an edit. */
   private held: TextVersion[] = []
   /** The text has changed other than by typing. `by` is the id of the person who did it. */
@@ -131,13 +131,8 @@ export class Copy {
 
   /** Whether live events arrive. */
   setConnected(connected: boolean, wasInterrupted: boolean): void {
-    if (connected && wasInterrupted && this.disconnectedAt !== undefined) this.markUnverified()
-    this.disconnectedAt = connected ? undefined : (this.disconnectedAt ?? Date.now())
-  }
-
-  /** The person changed the text. */
-  type(change: ChangeSet): void {
-    this.text.type(change, this.disconnectedAt)
+    if (connected && wasInterrupted && this.isDisconnected) this.markUnverified()
+    this.isDisconnected = !connected
   }
 
   /** Takes the response to an edit that the server has saved. */
@@ -151,7 +146,6 @@ export class Copy {
   /** Takes all versions that the server has after this copy's. */
   catchUp(versions: TextVersion[], mayMap = false): void {
     for (const version of versions) this.take(version, mayMap)
-    this.disconnectedAt &&= Date.now()
   }
 
   /** Whether the unsent edits have missed none of the announced versions. */

@@ -39,7 +39,7 @@ interface Hooks {
   rewound(note: Note): void
 }
 
-/** More late edits than this are merged together, not sent one by one. */
+/** More unsent edits than this are merged together, not sent one by one. */
 const maxSingleEdits = 20
 
 /** Knows which request a copy needs next, and what its response means. */
@@ -89,7 +89,8 @@ export class Sender {
   private nextForText(): Task | undefined {
     const { text, isOutdated, isUnverifiable } = this.copy
     if (isUnverifiable) return this.unlessBlocked('news', this.findBase)
-    if (!isOutdated && !text.isLate && !this.refusal) return this.task('text', this.sendText)
+    const isPlain = !isOutdated && !text.isLate && !this.refusal && text.unsentLengths.length <= maxSingleEdits
+    if (isPlain) return this.task('text', this.sendText)
     return this.unlessBlocked(text.isMerging ? 'merge' : 'text', this.sendLate)
   }
 
@@ -214,7 +215,7 @@ export class Sender {
     this.reloaded = false
   }
 
-  /** Sends old or rejected edits. If nobody else has edited the text meanwhile, they are sent like any others. */
+  /** Sends late, many or rejected edits. If nobody else has edited the text, they are sent like any others. */
   private async sendLate(): Promise<void> {
     const { copy, refusal } = this
     const { text } = copy
@@ -233,13 +234,14 @@ export class Sender {
     const { copy } = this
     const { text } = copy
     const late = text.lateChange()
+    const { key } = late.edits.at(-1)!
+    this.hasMore &&= text.continuesAfter(key)
     const merged = await this.backend.merge(this.id!, late, text.origin.typedAt, this.showWithheld)
     const { note } = merged
     this.reloaded = true
     copy.fields.learn(note)
     copy.announce(note.version)
     // What was typed meanwhile is late, too.
-    const { key } = late.edits.at(-1)!
     if (text.continuesAfter(key)) text.join(key)
     else if (copy.text === text) copy.restart(note, merged.other?.id)
     this.showWithheld &&= !copy.text.isSaved

@@ -89,9 +89,12 @@ class Server implements Backend {
 
   private savedAt = new Map<number, number>()
 
+  /** The age up to which edits are merged by characters. The rule itself is tested in the note service. */
+  lateAfter = 3_000
+
   private isLate({ seen, typedAt }: Origin): boolean {
     const unseen = this.since(seen).filter(({ edits }) => edits.length)
-    return unseen.some(({ version }) => Date.now() - Math.min(typedAt, this.savedAt.get(version)!) > 3_000)
+    return unseen.some(({ version }) => Date.now() - Math.min(typedAt, this.savedAt.get(version)!) > this.lateAfter)
   }
 
   /** Holds the following requests on their way here, until the result is called. */
@@ -624,7 +627,7 @@ describe('a late change', () => {
     expect(session.mine.body).toBe('Price: 150 EUR')
     session.retry()
     await settle()
-    expect(server.requests).toEqual(['changes', 'merge'])
+    expect(server.requests).toEqual(['type', 'merge'])
     expect(server.late).toMatchObject([{ version: 1, base: 'Price: 100 EUR', edits: { length: 2 } }])
     expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR', 'saved'])
     expect(conflicted.mock.lastCall?.[0]).toMatchObject({ conflicts })
@@ -715,7 +718,7 @@ describe('a late change', () => {
     server.merge = () => Promise.reject(error(400, 'suggestion-too-long'))
     session.retry()
     await wait(60_000)
-    expect([session.mine.body, session.state, ...server.requests]).toEqual(['Price: 150 EUR', 'refused', 'changes'])
+    expect([session.mine.body, session.state, ...server.requests]).toEqual(['Price: 150 EUR', 'refused', 'type'])
     await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('Price: 150 EUR'))
   })
 
@@ -726,7 +729,7 @@ describe('a late change', () => {
     await wait(15_000)
     type(session, '!')
     await settle()
-    expect(server.requests).toEqual(['changes', 'merge'])
+    expect(server.requests).toEqual(['type', 'merge'])
   })
 
   it('is merged when a server without checksums has another text than this page', async () => {
@@ -773,6 +776,27 @@ describe('on a connection that stalls', () => {
       expect([bases(), merged]).toEqual([[body], ['Price: 150 EUR\n\nAsk']])
       expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR\n\nAsk', 'saved'])
     })
+  })
+
+  it.each(['hangs', 'fails'])('a phrase is typed like any other if its request %s for 20 s', async (how) => {
+    server.lateAfter = 30_000
+    const release = server.stall()
+    if (how === 'fails') {
+      server.failing = unreachable('t')
+      release()
+    }
+    type(session, ' ')
+    await wait(100)
+    type(session, 'Anm')
+    session.type(ChangeSet.of({ from: session.doc.length - 1, to: session.doc.length }, session.doc.length))
+    type(session, 'n')
+    session.hear(server.byBob({ from: body.length - 3, insert: 'Then ' }))
+    await wait(20_000)
+    server.failing = undefined
+    release()
+    session.retry()
+    await settle()
+    expect([session.mine.body, session.state, merged]).toEqual(['Price: 100 EUR\n\nThen Ask Ann', 'saved', []])
   })
 
   /** The figure is typed during a request whose response has Bob's. The next request stalls. */

@@ -219,7 +219,7 @@ export class EditSession {
 
   /** The person changed the text. The change starts from `doc`. */
   type(change: ChangeSet): void {
-    this.copy.type(change)
+    this.copy.text.type(change)
     this.noticeOffline()
     this.edited()
   }

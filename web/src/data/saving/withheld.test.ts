@@ -17,5 +17,5 @@ it.each([
   ['deleting the first word', 'Hello world', { from: 0, to: 6 }, false],
 ])('%s is dated back only if it begins a withheld part', (_, text, spec, isDatedBack) => {
   const edit = { change: ChangeSet.of(spec, text.length).toJSON() as unknown } as NewEdit
-  expect(10_000 - typedAtOf(edit, textOf(text), 10_000) > 3_000).toBe(isDatedBack)
+  expect(10_000 - typedAtOf(edit, textOf(text), 10_000) > 30_000).toBe(isDatedBack)
 })

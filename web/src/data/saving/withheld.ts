@@ -4,8 +4,8 @@ import { findViews } from '@/lib/markdown/view'
 import { mayWithhold, type Range, withheldIn } from '@/lib/markdown/withheld'
 import { stringOf } from '@/lib/merging/text'
 
-/** More than the three seconds after which the server counts an edit as late. */
-const lateAge = 6_000
+/** More than the 30 seconds after which the server counts even an insertion as late. */
+const lateAge = 60_000
 
 function withheldRanges(doc: Text): Range[] {
   const text = stringOf(doc)

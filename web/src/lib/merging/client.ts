@@ -18,9 +18,6 @@ export interface UnsentEdit {
 /** For how many versions positions can be located. */
 const maxPassed = 100
 
-/** After so many milliseconds, an edit that has missed another is late. The note service has the same limit. */
-const lateAfter = 3_000
-
 /** The note service takes this many edits in one late change. */
 const maxLateEdits = 100
 
@@ -39,8 +36,8 @@ interface Unmapped {
 }
 
 interface Pending {
-  /** The time since which its author may not have seen what others did. */
-  since: number
+  /** It is known to be late without asking the server, such as one that was typed offline. */
+  late?: boolean
   /** The time of its first keystroke. */
   typedAt: number
   key: string
@@ -65,7 +62,7 @@ function unsentOf({ key, change, unmapped }: Pending): UnsentEdit {
 
 /** The age of a stored edit is unknown, so it counts as old. */
 function pendingOf({ key, change, unmapped }: UnsentEdit, version: number): Pending {
-  const edit: Pending = { key, change: ChangeSet.fromJSON(change), sealed: true, since: -Infinity, typedAt: -Infinity }
+  const edit: Pending = { key, change: ChangeSet.fromJSON(change), sealed: true, late: true, typedAt: -Infinity }
   edit.unmapped = unmapped && {
     version: Math.min(unmapped.version, version), // a recovery may have lost it
     base: textOf(unmapped.base),
@@ -149,11 +146,11 @@ export class TextClient {
   }
 
   /**
-   * Whether the unsent edits are late if they have missed those of others. Merging them by characters could
-   * make words that nobody wrote, so the server merges them by sentences.
+   * Whether the unsent edits must be merged by sentences if they have missed those of others. Their age does not
+   * count here: the server judges that.
    */
   get isLate(): boolean {
-    return this.isMerging || this.pending.some(({ since }) => Date.now() - since > lateAfter)
+    return this.isMerging || this.pending.some(({ late }) => late)
   }
 
   /** Whether an unsent edit was sent as a late change. Those after it must go the same way. */
@@ -167,7 +164,7 @@ export class TextClient {
   }
 
   setLate(late: boolean): void {
-    for (const edit of this.pending) edit.since = late ? -Infinity : Date.now()
+    for (const edit of this.pending) edit.late = late
   }
 
   /** Whether a version has no edit but the one that was sent last. */
@@ -176,14 +173,14 @@ export class TextClient {
     return edits.every(({ key, change }) => key === this.pending[0]?.key || this.isSameClick(change))
   }
 
-  /** The person changed the text. `since` is when they last saw what others did. */
-  type(typed: ChangeSet, since = Date.now()): void {
+  /** The person changed the text. */
+  type(typed: ChangeSet): void {
     const change = wholeCharacters(typed, this.text)
     this.text = change.apply(this.text)
     const last = this.pending.at(-1)
     const typedAt = Date.now()
     const prefix = this.continues(change) ? continuing : ''
-    if (!last || last.sealed) this.pending.push({ key: prefix + this.newKey(), change, sealed: false, since, typedAt })
+    if (!last || last.sealed) this.pending.push({ key: prefix + this.newKey(), change, sealed: false, typedAt })
     else last.change = last.change.compose(change)
     change.iterChangedRanges((_from, _to, _newFrom, end) => (this.typedTo = end))
     if (this.pending.at(-1)!.change.empty) this.pending.pop()
@@ -226,8 +223,8 @@ export class TextClient {
   join(key: string): void {
     const merged = this.pending.splice(0, this.pending.findIndex((edit) => edit.key === key) + 1)
     const change = merged.map((edit) => edit.change).reduce((all, next) => all.compose(next))
-    const { since, typedAt } = this.pending[0]!
-    this.pending.unshift({ key, change, since, typedAt, sealed: true, merging: true, stored: true })
+    const { late, typedAt } = this.pending[0]!
+    this.pending.unshift({ key, change, late, typedAt, sealed: true, merging: true, stored: true })
   }
 
   /**
@@ -311,9 +308,9 @@ export class TextClient {
     for (const edit of this.pending) edit.stored = true
     if (!first) return
     const change = rest.reduce((all, next) => all.compose(next.change), first.change)
-    const { since, typedAt } = first
+    const { late, typedAt } = first
     const unmapped = rest.length ? undefined : first.unmapped // the person has revised the mapped text
-    if (!change.empty) this.pending.push({ key: this.newKey(), change, sealed: !!unmapped, since, typedAt, unmapped })
+    if (!change.empty) this.pending.push({ key: this.newKey(), change, sealed: !!unmapped, late, typedAt, unmapped })
   }
 
   private continues(change: ChangeSet): boolean {
