@@ -71,63 +71,6 @@ it('the notice counts the conflicts that are still open', async () => {
   await eventually(async () => expect(await notice.innerText()).toContain('1 of your changes conflicts'))
 })
 
-async function movedIntoConflict(): Promise<{ ann: Person; ben: Person }> {
-  const { ann, ben } = await sharedNote('Mon: Al, Priya\nTue: Bo')
-  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection/)
-  await ann.page.context().setOffline(true)
-  await replaces(ann, 'Al, Priya', 'Al')
-  await replaces(ann, 'Bo', 'Bo, Priya')
-  await ann.sees('On this device, not sent yet')
-  await replaces(ben, 'Bo', 'Bo, Eva')
-  await ben.sees('Saved')
-  await ann.page.context().setOffline(false)
-  await ann.page.locator('[data-test=conflict] [data-test=companions]').getByText('Eva').waitFor()
-  return { ann, ben }
-}
-
-it('"Use mine" on the removal of moved words says that it also puts them in their new place', async () => {
-  const { ann, ben } = await movedIntoConflict()
-  await ann.screenshot('companions')
-  await ann.page.getByRole('button', { name: 'Use mine' }).first().click()
-  await shows(ben, 'Mon: Al\nTue: Bo, Priya')
-  await ann.page.locator('[data-test=conflict]').waitFor({ state: 'detached' })
-})
-
-it('"Use mine" asks before it removes moved words whose new place has changed', async () => {
-  const { ann, ben } = await movedIntoConflict()
-  ann.mayComplain(/409/)
-  await ben.page.keyboard.press('ControlOrMeta+End')
-  await ben.types('n')
-  await shows(ann, 'Mon: Al, Priya\nTue: Bo, Evan')
-  await ann.page.getByRole('button', { name: 'Use mine' }).first().click()
-  const question = ann.page.getByRole('dialog', { name: 'Remove moved words?' })
-  await question.getByText('Accepting removes “Priya”').waitFor()
-  await ann.screenshot('removes-moved')
-  await ann.page.keyboard.press('Escape')
-  await question.waitFor({ state: 'detached' })
-  await ann.page.locator('button:focus', { hasText: 'Use mine' }).waitFor()
-  expect(await ann.page.getByText('That did not work').count()).toBe(0)
-  await ann.page.keyboard.press('Enter')
-  await question.getByRole('button', { name: 'Accept and remove' }).click()
-  await shows(ben, 'Mon: Al\nTue: Bo, Evan')
-})
-
-it('"Accept all" does not ask about words that a later suggestion puts back', async () => {
-  const { ann, ben } = await sharedNote('Mon: Al, Tom 1\nTue: Kim 2')
-  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection|409/)
-  await ann.page.context().setOffline(true)
-  await replaces(ann, 'Al, Tom', 'Al')
-  await replaces(ann, 'Kim', 'Kim, Tom')
-  await ann.sees('On this device, not sent yet')
-  await replaces(ben, '1', '3')
-  await replaces(ben, '2', '4')
-  await ben.sees('Saved')
-  await ann.page.context().setOffline(false)
-  await ann.page.locator('[data-test=conflict]').getByRole('button', { name: 'Show' }).first().click()
-  await ann.page.getByRole('button', { name: 'Accept all' }).click()
-  await shows(ben, 'Mon: Al 1\nTue: Kim, Tom 2')
-})
-
 it('"Accept all" asks once before it accepts a long conflict without a rejected part', async () => {
   const { ann, ben } = await sharedNote('Tue: Bo')
   ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection|409/)

@@ -582,7 +582,7 @@ paths:
         - $ref: "#/components/parameters/ShowWithheld"
         - name: Remove-Moved
           in: header
-          description: Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
+          description: Has no effect.
           schema: { type: boolean }
         - name: Skip-Missing
           in: header

@@ -49,7 +49,6 @@ export type TaskDays = Pick<NonNullable<ListTasksData['query']>, 'dueFrom' | 'du
 
 /** What a person has agreed to, to accept a suggestion. */
 export interface Agreed {
-  removeMoved?: true
   skipMissing?: true
   showWithheld?: true
 }
@@ -183,7 +182,6 @@ export function notesApi(send: Send) {
         method: 'POST',
         headers: {
           ...agreement(agreed.showWithheld),
-          ...(agreed.removeMoved && { 'Remove-Moved': 'true' }),
           ...(agreed.skipMissing && { 'Skip-Missing': 'true' }),
         },
       }),

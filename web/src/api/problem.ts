@@ -2,7 +2,7 @@ import type { Note, Problem } from './gen/note'
 import type { FactorQuestion } from './gen/user'
 
 /** What only some problems have. */
-type Members = Pick<ApiError, 'current' | 'secondFactor' | 'received' | 'moved'>
+type Members = Pick<ApiError, 'current' | 'secondFactor' | 'received'>
 
 /** A failed request: an error response, or no response at all. */
 export class ApiError extends Error {
@@ -16,8 +16,6 @@ export class ApiError extends Error {
   readonly retryAfter?: number
   /** How many bytes of a file have arrived, if a part of it began elsewhere. */
   readonly received?: number
-  /** The words that accepting a suggestion would remove, although somebody may only have moved them. */
-  readonly moved?: string[]
   /** A proxy in front of the server refused a request of so many bytes. Some tell their name. */
   readonly tooLargeFor?: { proxy: string; bytes: number }
   /** The id of the trace, if the server failed and recorded it. */
@@ -66,7 +64,6 @@ export async function problemOf(answer: Response, traceId: string, sent?: unknow
     secondFactor: body.secondFactor,
     retryAfter: Number.isFinite(wait) && wait > 0 ? wait * 1000 : undefined,
     received: body.received,
-    moved: body.moved,
     recordedTrace: body.traceRecorded ? body.traceId : undefined,
     tooLargeFor: refusedByProxy ? { proxy: answer.headers.get('Server') ?? '', bytes: new Blob([sent instanceof Blob ? sent : JSON.stringify(sent)]).size } : undefined,
   })

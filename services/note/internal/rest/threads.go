@@ -2,7 +2,6 @@ package rest
 
 import (
 	"context"
-	"errors"
 
 	"github.com/google/uuid"
 
@@ -79,25 +78,11 @@ func (a *API) AcceptSuggestion(ctx context.Context, r noterest.AcceptSuggestionR
 	if err != nil {
 		return nil, err
 	}
-	agreed := thread.Agreed{RemoveMoved: valueOf(r.Params.RemoveMoved), SkipMissing: valueOf(r.Params.SkipMissing)}
-	t, err := a.Threads.Accept(ctx, actor, id, threadID, agreed)
-	if moved, ok := errors.AsType[*thread.MovedWordsError](err); ok {
-		return nil, movedWordsProblem{moved}
-	}
+	t, err := a.Threads.Accept(ctx, actor, id, threadID, thread.Agreed{SkipMissing: valueOf(r.Params.SkipMissing)})
 	if err != nil {
 		return nil, err
 	}
 	return noterest.AcceptSuggestion200JSONResponse(threadJSON(t)), nil
-}
-
-// movedWordsProblem adds the words to the problem, so that a client can ask about them.
-type movedWordsProblem struct{ *thread.MovedWordsError }
-
-func (p movedWordsProblem) Unwrap() error { return p.MovedWordsError.Unwrap() }
-
-// ProblemExtensions implements problem's interface for additional members.
-func (p movedWordsProblem) ProblemExtensions() map[string]any {
-	return map[string]any{"moved": p.Quotes}
 }
 
 // GetThread is GET /api/v1/notes/{id}/threads/{threadId}.

@@ -20,8 +20,6 @@ import (
 
 // Agreed says what a person has been asked about, and accepts.
 type Agreed struct {
-	// RemoveMoved allows that moved words leave the note.
-	RemoveMoved bool
 	// SkipMissing allows that a conflict is accepted without its resolved, deleted and outdated parts.
 	SkipMissing bool
 }
@@ -55,9 +53,6 @@ func (s Threads) Accept(
 		}
 		all, text := linked.withCompanions(parts), edit.PlainBreaks(n.Body)
 		edited, err := replaceAll(text, all)
-		if err == nil && !agreed.RemoveMoved {
-			err = linked.checkMoves(text, edited, all)
-		}
 		if err != nil {
 			return nil, err
 		}

@@ -1,8 +1,9 @@
 package thread
 
 import (
+	"encoding/json"
+
 	"noteworks.dev/services/note/internal/merge"
-	"noteworks.dev/services/note/internal/note"
 )
 
 // Links tie a suggestion to others from the same late change. The JSON is how they are stored.
@@ -16,13 +17,14 @@ type Links struct {
 	Moves []Move `json:"moves,omitempty"`
 }
 
-// Move has words that a suggestion removes, although somebody may only have moved them.
+// Move is only in suggestions of earlier releases, which looked for moved words.
 type Move struct {
-	Quote string     `json:"quote"`
-	Kept  merge.Kept `json:"kept"`
-	// To is the suggestion that puts them in their other place, if any. IsHalf means that the two belong together.
+	// To is the suggestion that puts the words in their other place. IsHalf means that the two belong together.
 	To     ID   `json:"to,omitempty"`
 	IsHalf bool `json:"isHalf,omitempty"`
+	// Quote and Kept stay for the replicas of 0.8.0.
+	Quote string         `json:"quote,omitempty"`
+	Kept  json.RawMessage `json:"kept,omitempty"`
 }
 
 // Proposals returns one for each conflict of a merge.
@@ -32,13 +34,6 @@ func Proposals(conflicts []merge.Conflict, idOf func(index int) ID) []Proposal {
 		links := Links{Order: i}
 		if c.Next != i {
 			links.First, links.Next = idOf(c.First), idOf(c.Next)
-		}
-		for _, m := range c.Moves {
-			move := Move{Quote: note.Beginning(m.Quote, maxQuote), Kept: m.Kept, IsHalf: m.IsHalf}
-			if m.To != merge.Nowhere {
-				move.To = idOf(m.To)
-			}
-			links.Moves = append(links.Moves, move)
 		}
 		all[i] = Proposal{ID: idOf(i), From: c.From, To: c.To, Replacement: c.Late, Links: links}
 	}

@@ -34,11 +34,9 @@ async function each(threads: string[], action: (thread: string) => Promise<boole
   return waiting
 }
 
-/** The questions come last, because another suggestion may put moved words back. */
+/** The questions come last, so that declining one leaves no other suggestion open. */
 async function acceptAll(threads: string[]): Promise<void> {
-  const waiting = await each(threads, actions.acceptUnlessInDoubt)
-  if (waiting.length < threads.length) await acceptAll(waiting.reverse()) // a chain of moves begins at its end
-  else await each(waiting, actions.accept)
+  await each(await each(threads, actions.acceptUnlessInDoubt), actions.accept)
 }
 
 async function decide(accept: boolean) {

@@ -13,12 +13,6 @@ import { askingBeforeShowing } from '../sharing/withheld'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
 
-const questionAboutMoved = ({ moved = [] }: ApiError): Question => ({
-  title: t('suggestions.moved.title'),
-  body: t('suggestions.moved.body', { words: moved.slice(0, 3).join(' … ') }),
-  confirm: t('suggestions.moved.confirm'),
-})
-
 const questionAboutParts = (): Question => ({
   title: t('suggestions.parts.title'),
   body: t('suggestions.parts.body'),
@@ -26,8 +20,7 @@ const questionAboutParts = (): Question => ({
 })
 
 /** Whether a suggestion can still be accepted if the person agrees to what the refusal says. */
-export const needsAgreement = (refusal?: ApiError) =>
-  refusal?.code === 'removes-moved' || refusal?.code === 'part-missing'
+export const needsAgreement = (refusal?: ApiError) => refusal?.code === 'part-missing'
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {
@@ -68,7 +61,7 @@ export function useThreadActions(noteId: () => string) {
       agreed?.skipMissing && t('suggestions.parts.public'),
     )
 
-  /** Fails where `accept` would ask about moved words or missing parts. */
+  /** Fails where `accept` would ask about missing parts. */
   const acceptUnlessInDoubt = (thread: string) => change((_, note) => requestAccept(note, thread))
 
   /** `typed` settles when the person's own edits are saved. */
@@ -76,11 +69,7 @@ export function useThreadActions(noteId: () => string) {
     const button = document.activeElement
     const accepted = await change(async (_, note) => {
       await typed
-      return askingOn('part-missing', questionAboutParts, (skipMissing) =>
-        askingOn('removes-moved', questionAboutMoved, (removeMoved) =>
-          requestAccept(note, thread, { skipMissing, removeMoved }),
-        ),
-      )
+      return askingOn('part-missing', questionAboutParts, (skipMissing) => requestAccept(note, thread, { skipMissing }))
     })
     if (!needsAgreement(failure.value)) return accepted
     failure.value = undefined // the person has declined

@@ -1458,7 +1458,7 @@ type AcceptSuggestionParams struct {
 	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
 	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
 
-	// RemoveMoved Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
+	// RemoveMoved Has no effect.
 	RemoveMoved *bool `json:"Remove-Moved,omitempty"`
 
 	// SkipMissing Accepts a suggestion without its resolved, deleted and outdated parts. Otherwise 409 `part-missing`.

@@ -2468,7 +2468,7 @@ export type AcceptSuggestionData = {
          */
         'Show-Withheld'?: boolean;
         /**
-         * Allows that moved words leave the note. Otherwise 409 `removes-moved`, with the words in `moved`.
+         * Has no effect.
          */
         'Remove-Moved'?: boolean;
         /**
