@@ -593,6 +593,23 @@ paths:
           description: The thread.
           content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}/keep-both:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+    post:
+      operationId: keepBothSentences
+      summary: Add the late sentences of a conflict behind the saved ones, and resolve the thread (editor)
+      description: >-
+        The thread becomes an accepted insertion. A second request changes nothing.
+        Without `canKeepBoth`, the answer is 409 `cannot-keep-both`.
+      parameters:
+        - $ref: "#/components/parameters/ShowWithheld"
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/threads/{threadId}/comments:
     parameters:
       - { $ref: "#/components/parameters/NoteId" }
@@ -1787,6 +1804,8 @@ components:
         replaces: { type: string, description: "All of those words; empty if it suggests to insert." }
         outdated: { type: boolean, description: "The words have changed, so it cannot be accepted." }
         accepted: { type: boolean, description: "The edit was made. A suggestion that is resolved without it is rejected." }
+        conflict: { type: boolean, description: The suggestion is a late change that met a saved one. }
+        canKeepBoth: { type: boolean, description: "The conflict is in prose, so `…/keep-both` applies." }
         companions:
           type: array
           items: { type: string }

@@ -88,7 +88,8 @@ func (a *API) reserveMemory(c *gin.Context, kind admission.Kind) (release func()
 		c.Request.Body = io.NopCloser(bytes.NewReader(body))
 	}
 	switch operationOf(c) {
-	case "POST notes/:id/changes/merge", "POST notes/:id/threads/:threadId/accept", "PATCH notes/:id/tasks":
+	case "POST notes/:id/changes/merge", "POST notes/:id/threads/:threadId/accept", "PATCH notes/:id/tasks",
+		"POST notes/:id/threads/:threadId/keep-both":
 		if id := c.Param("id"); param.Canonical(id) {
 			return a.Admission.ReserveForNote(ctx, admission.Merging, actor, note.ID(id), min(len(body), note.MaxBody))
 		}

@@ -34,6 +34,7 @@ const (
 //	GET  /api/v1/notes/{id}/access-requests                             POST, DELETE …/{userId}
 //	GET  /api/v1/notes/{id}/changes   POST, POST …/merge
 //	GET  /api/v1/notes/{id}/threads   POST, GET | PATCH | DELETE …/{threadId}, POST …/{threadId}/accept
+//	POST /api/v1/notes/{id}/threads/{threadId}/keep-both
 //	POST /api/v1/notes/{id}/threads/{threadId}/comments                 PATCH | DELETE …/{commentId}, PUT …/reactions
 //	GET  /api/v1/notes/{id}/files     POST                              GET | PATCH /api/v1/files/{fileId}
 //	GET  /api/v1/export               POST /api/v1/import, GET …/deleted   GET /api/v1/titles

@@ -85,6 +85,22 @@ func (a *API) AcceptSuggestion(ctx context.Context, r noterest.AcceptSuggestionR
 	return noterest.AcceptSuggestion200JSONResponse(threadJSON(t)), nil
 }
 
+// KeepBothSentences is POST /api/v1/notes/{id}/threads/{threadId}/keep-both.
+func (a *API) KeepBothSentences(
+	ctx context.Context, r noterest.KeepBothSentencesRequestObject,
+) (noterest.KeepBothSentencesResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	id, threadID, err := noteAndThread(r.Id, r.ThreadId)
+	if err != nil {
+		return nil, err
+	}
+	t, err := a.Threads.KeepBoth(ctx, actor, id, threadID)
+	if err != nil {
+		return nil, err
+	}
+	return noterest.KeepBothSentences200JSONResponse(threadJSON(t)), nil
+}
+
 // GetThread is GET /api/v1/notes/{id}/threads/{threadId}.
 func (a *API) GetThread(ctx context.Context, r noterest.GetThreadRequestObject) (noterest.GetThreadResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
@@ -167,6 +183,9 @@ func threadJSON(t thread.Thread) noterest.Thread {
 		if ids := s.Companions(); len(ids) > 0 {
 			answer.Companions = new(each(ids, func(id thread.ID) string { return string(id) }))
 		}
+	}
+	if t.IsConflict() {
+		answer.Conflict, answer.CanKeepBoth = new(true), new(t.CanKeepBoth())
 	}
 	if t.ResolvedBy != "" {
 		answer.ResolvedBy = new(who(t.ResolvedBy, t.Names[t.ResolvedBy]))

@@ -70,10 +70,16 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		if len(missed) > 0 && missed[0].Version != int(late.Version)+1 {
 			missed = nil // the authors of the deleted edits are unknown
 		}
-		if m, err = earlier(tx, actor, id, late.Edits[:done], missed); err != nil || done == len(late.Edits) {
+		var open []thread.Thread
+		m, open, err = earlier(tx, actor, &n.Note, late.Edits[:done], missed)
+		if err != nil || done == len(late.Edits) {
 			return nil, err
 		}
-		merged, err := late.merge(ctx, actor, done, text, n.Body)
+		base, _ := late.textAfter(done) // check has applied them
+		if err := checkOwn(actor, base, late.Edits[done:], text); err != nil {
+			return nil, err
+		}
+		merged, err := mergeTexts(ctx, base, text, n.Body)
 		if err != nil {
 			return nil, err
 		}
@@ -82,23 +88,34 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		for _, e := range late.Edits[done : len(late.Edits)-1] {
 			a.Includes = append(a.Includes, e.Key)
 		}
-		proposals := thread.Proposals(merged.Conflicts, func(i int) thread.ID { return conflictID(actor, key, i) })
-		for i, c := range merged.Conflicts {
-			m.Conflicts = append(m.Conflicts, Conflict{proposals[i].ID, c.Saved, c.Late})
+		idOf := func(i int) thread.ID { return conflictID(actor, key, i) }
+		next := thread.Merge{
+			Text: merged.Text, Key: key, Proposals: thread.Proposals(merged.Conflicts, idOf), Earlier: open,
+			Others: othersOf(&n.Note, missed),
 		}
-		a.Also, err = thread.Threads{DB: s.DB}.SuggestNext(tx, actor, n, merged.Text, proposals)
+		if len(open) > 0 && len(merged.Conflicts) > 0 {
+			whole, err := mergeTexts(ctx, late.Base, text, merged.Text)
+			if err != nil {
+				return nil, err
+			}
+			next = extended(next, whole, a.Change, idOf)
+		}
+		if next.Replaces {
+			m.Conflicts = nil
+		}
+		for _, p := range next.Proposals {
+			saved, _ := edit.Slice(merged.Text, p.From, p.To) // the merge has found them there
+			m.Conflicts = append(m.Conflicts, Conflict{p.ID, saved, p.Replacement})
+		}
+		a.Also, err = thread.Threads{DB: s.DB}.SaveConflicts(tx, actor, n, next)
 		return a, err
 	})
 	m.Access = n
 	return m, err
 }
 
-// merge merges the edits after the first done ones, which lead to text, into the saved text.
-func (l Late) merge(ctx context.Context, actor note.Actor, done int, text, saved string) (merge.Result, error) {
-	base, _ := l.textAfter(done) // check has applied them
-	if err := checkOwn(actor, base, l.Edits[done:], text); err != nil {
-		return merge.Result{}, err
-	}
+// mergeTexts merges the change from base to text into the saved text.
+func mergeTexts(ctx context.Context, base, text, saved string) (merge.Result, error) {
 	merged, err := merge.Merge(ctx, base, text, saved)
 	if err == nil && withheld.ShownUnseen(base, text, saved, merged.Text) {
 		merged = merged.AsConflict()
@@ -157,12 +174,17 @@ func (l Late) saved(missed history.Versions, olderKeys []string) int {
 }
 
 // earlier returns who else has edited the note, and the conflicts of saved edits, whose response may have been lost.
-func earlier(tx *gorm.DB, actor note.Actor, id note.ID, saved []edit.Edit, missed history.Versions) (m Merged, err error) {
+// open are those that a further edit continues.
+func earlier(
+	tx *gorm.DB, actor note.Actor, n *note.Note, saved []edit.Edit, missed history.Versions,
+) (m Merged, open []thread.Thread, err error) {
+	var keys []string
 	for _, e := range saved {
+		keys = append(keys, e.Key)
 		for i := 0; ; i++ {
-			s, err := thread.Suggested(tx, id, conflictID(actor, e.Key, i))
+			s, err := thread.Suggested(tx, n.ID, conflictID(actor, e.Key, i))
 			if err != nil {
-				return m, err
+				return m, nil, err
 			}
 			if s == nil {
 				break
@@ -170,12 +192,35 @@ func earlier(tx *gorm.DB, actor note.Actor, id note.ID, saved []edit.Edit, misse
 			m.Conflicts = append(m.Conflicts, Conflict{conflictID(actor, e.Key, i), s.Words, s.Replacement})
 		}
 	}
+	if open, err = thread.OpenConflicts(tx, n, actor.Person, keys); err != nil {
+		return m, nil, err
+	}
+	for _, t := range open {
+		if !slices.ContainsFunc(m.Conflicts, func(c Conflict) bool { return c.Thread == t.ID }) {
+			m.Conflicts = append(m.Conflicts, Conflict{t.ID, t.Suggestion.Words, t.Suggestion.Replacement})
+		}
+	}
 	if m.Other = onlyOther(actor.Person, missed); m.Other == "" {
-		return m, nil
+		return m, open, nil
 	}
 	names, err := directory.Names(tx, m.Other)
 	m.OtherName = names[m.Other]
-	return m, err
+	return m, open, err
+}
+
+// othersOf returns who has made the missed edits, or else the note's last editor.
+func othersOf(n *note.Note, missed history.Versions) (all []note.PersonID) {
+	for _, v := range missed {
+		for _, e := range v.Edits {
+			if by := note.PersonID(e.ActorID); by != "" && !slices.Contains(all, by) {
+				all = append(all, by)
+			}
+		}
+	}
+	if len(all) == 0 && n.UpdatedBy != "" {
+		return []note.PersonID{n.UpdatedBy}
+	}
+	return all
 }
 
 // onlyOther returns the author of all edits that are not the person's, if they have one.

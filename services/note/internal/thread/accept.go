@@ -28,26 +28,16 @@ type Agreed struct {
 // call changes nothing.
 func (s Threads) Accept(
 	ctx context.Context, actor note.Actor, id note.ID, thread ID, agreed Agreed,
-) (t Thread, err error) {
-	_, err = typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (_ *typing.Amendment, err error) {
-		if t, err = readOne(tx, &n.Note, thread); err != nil {
-			return nil, err
-		}
-		switch {
-		case t.Suggestion == nil:
-			return nil, errs.Conflict("not-a-suggestion", "This thread suggests no change.")
-		case t.Suggestion.Accepted:
-			return nil, nil
-		case !t.ResolvedAt.IsZero():
-			return nil, errs.Conflict("suggestion-rejected", "This suggestion was rejected. Reopen it first.")
-		case t.Suggestion.Outdated:
+) (Thread, error) {
+	return s.apply(ctx, actor, id, thread, func(tx *gorm.DB, n *note.Access, t *Thread) (*typing.Amendment, error) {
+		if t.Suggestion.Outdated {
 			return nil, ErrWordsChanged()
 		}
 		linked, err := t.siblings(tx, &n.Note)
 		if err != nil {
 			return nil, err
 		}
-		parts, isWhole := linked.parts(&t)
+		parts, isWhole := linked.parts(t)
 		if !isWhole && !agreed.SkipMissing {
 			return nil, errPartMissing()
 		}
@@ -61,6 +51,27 @@ func (s Threads) Accept(
 			return nil, withheld.ErrWouldShow
 		}
 		return s.acceptAll(tx, actor.Workspace, n, all, edited)
+	})
+}
+
+// apply makes the edit that decide returns for an open suggestion, and does nothing for an accepted one.
+func (s Threads) apply(
+	ctx context.Context, actor note.Actor, id note.ID, thread ID,
+	decide func(*gorm.DB, *note.Access, *Thread) (*typing.Amendment, error),
+) (t Thread, err error) {
+	_, err = typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (_ *typing.Amendment, err error) {
+		if t, err = readOne(tx, &n.Note, thread); err != nil {
+			return nil, err
+		}
+		switch {
+		case t.Suggestion == nil:
+			return nil, errs.Conflict("not-a-suggestion", "This thread suggests no change.")
+		case t.Suggestion.Accepted:
+			return nil, nil
+		case !t.ResolvedAt.IsZero():
+			return nil, errs.Conflict("suggestion-rejected", "This suggestion was rejected. Reopen it first.")
+		}
+		return decide(tx, n, &t)
 	})
 	if err != nil {
 		return t, err
@@ -150,7 +161,12 @@ func (t *Thread) accepted(tx *gorm.DB, n *note.Access) error {
 	t.Revision++
 	t.Suggestion.Accepted, t.ResolvedBy, t.Names[n.Viewer] = true, n.Viewer, n.ViewerName
 	t.Anchor.Version = n.Version + 1
-	return tx.Model(&row{NoteID: n.ID, ID: t.ID}).Updates(map[string]any{
+	return t.saveAnchor(tx, n.ID)
+}
+
+// saveAnchor stores a new place of the thread's words.
+func (t *Thread) saveAnchor(tx *gorm.DB, in note.ID) error {
+	return tx.Model(&row{NoteID: in, ID: t.ID}).Updates(map[string]any{
 		"anchor_version": t.Anchor.Version, "anchor_from": t.Anchor.From, "anchor_to": t.Anchor.To,
 		"anchor_gone": false,
 	}).Error

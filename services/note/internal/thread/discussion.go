@@ -243,8 +243,18 @@ func (t *Thread) newMentions(in note.WorkspaceID, id note.ID, before []Comment) 
 	return all
 }
 
-// save saves a thread that had the comments before. It deletes one without comments.
+// save is store within the limits of the note.
 func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t *Thread) (change.Discussed, error) {
+	if r := rowOf(in, n.ID, t); len(t.Comments) > 0 && len(r.Comments) > len(postgres.JSON(before)) {
+		if err := r.checkRoom(tx, len(before) == 0); err != nil {
+			return change.Discussed{}, err
+		}
+	}
+	return store(tx, in, n, before, t)
+}
+
+// store saves a thread that had the comments before. It deletes one without comments.
+func store(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t *Thread) (change.Discussed, error) {
 	r := rowOf(in, n.ID, t)
 	if len(t.Comments) < len(before) {
 		left := make([]string, len(t.Comments))
@@ -259,15 +269,10 @@ func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t 
 		deleted := &notev1.ThreadDeleted{NoteId: string(n.ID), ActorId: string(n.Viewer), ThreadId: string(t.ID)}
 		return change.Discussed{Messages: []proto.Message{deleted}}, tx.Delete(r).Error
 	}
-	if len(r.Comments) > len(postgres.JSON(before)) {
-		if err := r.checkRoom(tx); err != nil {
-			return change.Discussed{}, err
-		}
-	}
 	err := tx.Clauses(clause.OnConflict{
 		Columns: []clause.Column{{Name: "workspace_id"}, {Name: "note_id"}, {Name: "id"}},
 		DoUpdates: clause.AssignmentColumns([]string{
-			"revision", "comments", "public_comments", "resolved_at", "resolved_by", "suggestion",
+			"revision", "quote", "comments", "public_comments", "resolved_at", "resolved_by", "suggestion",
 		}),
 	}).Create(r).Error
 	if err != nil {

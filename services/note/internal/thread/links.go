@@ -23,7 +23,7 @@ type Move struct {
 	To     ID   `json:"to,omitempty"`
 	IsHalf bool `json:"isHalf,omitempty"`
 	// Quote and Kept stay for the replicas of 0.8.0.
-	Quote string         `json:"quote,omitempty"`
+	Quote string          `json:"quote,omitempty"`
 	Kept  json.RawMessage `json:"kept,omitempty"`
 }
 

@@ -135,11 +135,14 @@ func usageOf(threads *gorm.DB) (u usage, err error) {
 	return u, err
 }
 
-// checkRoom checks the limits of the note with this thread.
-func (r *row) checkRoom(tx *gorm.DB) error {
+// checkRoom checks the limits of the note with this thread. Conflicts may have exceeded the number of threads.
+func (r *row) checkRoom(tx *gorm.DB, isNew bool) error {
 	others, err := usageOf(tx.Where("note_id = ? and id <> ?", r.NoteID, r.ID))
 	if err != nil {
 		return err
+	}
+	if !isNew {
+		others.Threads = 0
 	}
 	return checkLimits(others.Threads+1, others.Bytes+int64(r.size()))
 }
@@ -163,6 +166,7 @@ func threadForEvent(t *Thread) *notev1.Thread {
 	if s := t.Suggestion; s != nil {
 		m.Replacement, m.Replaces, m.Accepted, m.Outdated = &s.Replacement, s.Words, s.Accepted, s.Outdated
 		m.Companions = postgres.IDs(s.Companions())
+		m.Conflict, m.CanKeepBoth = t.IsConflict(), t.CanKeepBoth()
 	}
 	for _, c := range t.Comments {
 		one := &notev1.Thread_Comment{

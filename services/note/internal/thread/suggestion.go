@@ -9,7 +9,6 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
@@ -29,6 +28,8 @@ type Suggestion struct {
 	Context *merge.Context `json:"context,omitempty"`
 	// Below is the subtree to which its author's token was restricted. It brings no files from outside.
 	Below note.ID `json:"below,omitempty"`
+	// Conflict is set if a merge has made it.
+	Conflict *Conflict `json:"conflict,omitempty"`
 	Links
 	// Outdated means that somebody has changed the words.
 	Outdated bool `json:"-"`
@@ -75,23 +76,6 @@ func (s Threads) Suggest(ctx context.Context, actor note.Actor, id note.ID, vers
 		return nil, err
 	}
 	return s.startAll(ctx, actor, id, threads)
-}
-
-// SuggestNext saves suggestions about text, which the locked note is about to have as its next version.
-func (s Threads) SuggestNext(tx *gorm.DB, actor note.Actor, n *note.Access, text string, proposals []Proposal) (all change.Discussed, err error) {
-	threads, err := s.newSuggestions(actor, text, n.Version+1, proposals)
-	if err != nil {
-		return all, err
-	}
-	for i := range threads {
-		threads[i].Names = map[note.PersonID]string{n.Viewer: n.ViewerName}
-		one, err := save(tx, actor.Workspace, n, nil, &threads[i])
-		if err != nil {
-			return all, err
-		}
-		all.Messages = append(all.Messages, one.Messages...)
-	}
-	return all, nil
 }
 
 // Suggested returns a stored suggestion, or nil.

@@ -1402,7 +1402,10 @@ type Thread struct {
 	Outdated    bool    `protobuf:"varint,10,opt,name=outdated,proto3" json:"outdated,omitempty"`
 	Accepted    bool    `protobuf:"varint,11,opt,name=accepted,proto3" json:"accepted,omitempty"`
 	// The ids of the suggestions that are accepted with it, if they are open.
-	Companions    []string `protobuf:"bytes,12,rep,name=companions,proto3" json:"companions,omitempty"`
+	Companions []string `protobuf:"bytes,12,rep,name=companions,proto3" json:"companions,omitempty"`
+	// The suggestion is a late change that met a saved one.
+	Conflict      bool `protobuf:"varint,13,opt,name=conflict,proto3" json:"conflict,omitempty"`
+	CanKeepBoth   bool `protobuf:"varint,14,opt,name=can_keep_both,json=canKeepBoth,proto3" json:"can_keep_both,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1519,6 +1522,20 @@ func (x *Thread) GetCompanions() []string {
 		return x.Companions
 	}
 	return nil
+}
+
+func (x *Thread) GetConflict() bool {
+	if x != nil {
+		return x.Conflict
+	}
+	return false
+}
+
+func (x *Thread) GetCanKeepBoth() bool {
+	if x != nil {
+		return x.CanKeepBoth
+	}
+	return false
 }
 
 // A thread of comments was deleted. Audience: everyone who can see the note.
@@ -2522,7 +2539,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\x12\x1a\n" +
 	"\brevision\x18\x04 \x01(\x05R\brevision\x12'\n" +
 	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\x12$\n" +
-	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\xec\a\n" +
+	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\xac\b\n" +
 	"\x06Thread\x12\x14\n" +
 	"\x05quote\x18\x01 \x01(\tR\x05quote\x12.\n" +
 	"\x06anchor\x18\x02 \x01(\v2\x16.note.v1.Thread.AnchorR\x06anchor\x123\n" +
@@ -2541,7 +2558,9 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\baccepted\x18\v \x01(\bR\baccepted\x12\x1e\n" +
 	"\n" +
 	"companions\x18\f \x03(\tR\n" +
-	"companions\x1aF\n" +
+	"companions\x12\x1a\n" +
+	"\bconflict\x18\r \x01(\bR\bconflict\x12\"\n" +
+	"\rcan_keep_both\x18\x0e \x01(\bR\vcanKeepBoth\x1aF\n" +
 	"\x06Anchor\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x05R\aversion\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\x05R\x04from\x12\x0e\n" +

@@ -1058,13 +1058,19 @@ type Thread struct {
 	Accepted *bool `json:"accepted,omitempty"`
 
 	// Anchor Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone. So does a suggestion to insert at the very beginning.
-	Anchor   *TextRange `json:"anchor,omitempty"`
-	Comments []Comment  `json:"comments"`
+	Anchor *TextRange `json:"anchor,omitempty"`
+
+	// CanKeepBoth The conflict is in prose, so `…/keep-both` applies.
+	CanKeepBoth *bool     `json:"canKeepBoth,omitempty"`
+	Comments    []Comment `json:"comments"`
 
 	// Companions The ids of the suggestions that are accepted with it if they are open, as are their companions.
 	Companions *[]string `json:"companions,omitempty"`
-	CreatedAt  time.Time `json:"createdAt"`
-	Id         string    `json:"id"`
+
+	// Conflict The suggestion is a late change that met a saved one.
+	Conflict  *bool     `json:"conflict,omitempty"`
+	CreatedAt time.Time `json:"createdAt"`
+	Id        string    `json:"id"`
 
 	// Outdated The words have changed, so it cannot be accepted.
 	Outdated *bool `json:"outdated,omitempty"`
@@ -1465,6 +1471,12 @@ type AcceptSuggestionParams struct {
 	SkipMissing *bool `json:"Skip-Missing,omitempty"`
 }
 
+// KeepBothSentencesParams defines parameters for KeepBothSentences.
+type KeepBothSentencesParams struct {
+	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+	ShowWithheld *ShowWithheld `json:"Show-Withheld,omitempty"`
+}
+
 // ListNotificationsParams defines parameters for ListNotifications.
 type ListNotificationsParams struct {
 	// Cursor nextCursor of the page before. Opaque.
@@ -1823,6 +1835,9 @@ type ServerInterface interface {
 	// React Set one's own reactions to a comment (commenter)
 	// (PUT /api/v1/notes/{id}/threads/{threadId}/comments/{commentId}/reactions)
 	React(c *gin.Context, id NoteId, threadId ThreadId, commentId CommentId)
+	// KeepBothSentences Add the late sentences of a conflict behind the saved ones, and resolve the thread (editor)
+	// (POST /api/v1/notes/{id}/threads/{threadId}/keep-both)
+	KeepBothSentences(c *gin.Context, id NoteId, threadId ThreadId, params KeepBothSentencesParams)
 	// ListNotifications What happened that concerns the person, newest first
 	// (GET /api/v1/notifications)
 	ListNotifications(c *gin.Context, params ListNotificationsParams)
@@ -4220,6 +4235,64 @@ func (siw *ServerInterfaceWrapper) React(c *gin.Context) {
 	siw.Handler.React(c, id, threadId, commentId)
 }
 
+// KeepBothSentences operation middleware
+func (siw *ServerInterfaceWrapper) KeepBothSentences(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Path parameter "threadId" -------------
+	var threadId ThreadId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "threadId", c.Param("threadId"), &threadId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter threadId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params KeepBothSentencesParams
+
+	headers := c.Request.Header
+
+	// ------------- Optional header parameter "Show-Withheld" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Show-Withheld")]; found {
+		var ShowWithheld ShowWithheld
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Show-Withheld, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Show-Withheld", valueList[0], &ShowWithheld, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Show-Withheld: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.ShowWithheld = &ShowWithheld
+
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.KeepBothSentences(c, id, threadId, params)
+}
+
 // ListNotifications operation middleware
 func (siw *ServerInterfaceWrapper) ListNotifications(c *gin.Context) {
 
@@ -4637,6 +4710,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/notes/:id/threads/:threadId", wrapper.GetThread)
 	router.PATCH(options.BaseURL+"/api/v1/notes/:id/threads/:threadId", wrapper.UpdateThread)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/accept", wrapper.AcceptSuggestion)
+	router.POST(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/keep-both", wrapper.KeepBothSentences)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/comments", wrapper.CreateComment)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/comments/:commentId", wrapper.DeleteComment)
 	router.PATCH(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/comments/:commentId", wrapper.UpdateComment)
@@ -7103,6 +7177,47 @@ func (response ReactdefaultApplicationProblemPlusJSONResponse) VisitReactRespons
 	return err
 }
 
+type KeepBothSentencesRequestObject struct {
+	Id       NoteId   `json:"id"`
+	ThreadId ThreadId `json:"threadId"`
+	Params   KeepBothSentencesParams
+}
+
+type KeepBothSentencesResponseObject interface {
+	VisitKeepBothSentencesResponse(w http.ResponseWriter) error
+}
+
+type KeepBothSentences200JSONResponse Thread
+
+func (response KeepBothSentences200JSONResponse) VisitKeepBothSentencesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type KeepBothSentencesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response KeepBothSentencesdefaultApplicationProblemPlusJSONResponse) VisitKeepBothSentencesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListNotificationsRequestObject struct {
 	Params ListNotificationsParams
 }
@@ -7720,6 +7835,9 @@ type StrictServerInterface interface {
 	// React Set one's own reactions to a comment (commenter)
 	// (PUT /api/v1/notes/{id}/threads/{threadId}/comments/{commentId}/reactions)
 	React(ctx context.Context, request ReactRequestObject) (ReactResponseObject, error)
+	// KeepBothSentences Add the late sentences of a conflict behind the saved ones, and resolve the thread (editor)
+	// (POST /api/v1/notes/{id}/threads/{threadId}/keep-both)
+	KeepBothSentences(ctx context.Context, request KeepBothSentencesRequestObject) (KeepBothSentencesResponseObject, error)
 	// ListNotifications What happened that concerns the person, newest first
 	// (GET /api/v1/notifications)
 	ListNotifications(ctx context.Context, request ListNotificationsRequestObject) (ListNotificationsResponseObject, error)
@@ -9651,6 +9769,34 @@ func (sh *strictHandler) React(ctx *gin.Context, id NoteId, threadId ThreadId, c
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ReactResponseObject); ok {
 		if err := validResponse.VisitReactResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// KeepBothSentences operation middleware
+func (sh *strictHandler) KeepBothSentences(ctx *gin.Context, id NoteId, threadId ThreadId, params KeepBothSentencesParams) {
+	var request KeepBothSentencesRequestObject
+
+	request.Id = id
+	request.ThreadId = threadId
+	request.Params = params
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.KeepBothSentences(ctx, request.(KeepBothSentencesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "KeepBothSentences")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(KeepBothSentencesResponseObject); ok {
+		if err := validResponse.VisitKeepBothSentencesResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -16,7 +16,7 @@ export interface LiveData {
   'note.v1.NotePinned': { noteId: string; personId?: string; pinned?: boolean }
   'note.v1.NoteArchived': { noteId: string; personId?: string; archived?: boolean }
   'note.v1.AccessRequested': { noteId: string; personId?: string; title?: string }
-  'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean; public?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean; companions?: string[] }; newCommentId?: string }
+  'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean; public?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean; companions?: string[]; conflict?: boolean; canKeepBoth?: boolean }; newCommentId?: string }
   'note.v1.ThreadDeleted': { noteId: string; actorId?: string; threadId?: string }
   'note.v1.TasksChanged': { noteId: string }
   'note.v1.PropertiesChanged': { noteId: string }

@@ -967,6 +967,14 @@ export type Thread = {
      */
     accepted?: boolean;
     /**
+     * The suggestion is a late change that met a saved one.
+     */
+    conflict?: boolean;
+    /**
+     * The conflict is in prose, so `…/keep-both` applies.
+     */
+    canKeepBoth?: boolean;
+    /**
      * The ids of the suggestions that are accepted with it if they are open, as are their companions.
      */
     companions?: Array<string>;
@@ -2501,6 +2509,40 @@ export type AcceptSuggestionResponses = {
 };
 
 export type AcceptSuggestionResponse = AcceptSuggestionResponses[keyof AcceptSuggestionResponses];
+
+export type KeepBothSentencesData = {
+    body?: never;
+    headers?: {
+        /**
+         * Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
+         */
+        'Show-Withheld'?: boolean;
+    };
+    path: {
+        id: string;
+        threadId: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/threads/{threadId}/keep-both';
+};
+
+export type KeepBothSentencesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type KeepBothSentencesError = KeepBothSentencesErrors[keyof KeepBothSentencesErrors];
+
+export type KeepBothSentencesResponses = {
+    /**
+     * The thread.
+     */
+    200: Thread;
+};
+
+export type KeepBothSentencesResponse = KeepBothSentencesResponses[keyof KeepBothSentencesResponses];
 
 export type CreateCommentData = {
     body: NewComment;
