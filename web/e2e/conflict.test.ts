@@ -71,6 +71,39 @@ it('the notice counts the conflicts that are still open', async () => {
   await eventually(async () => expect(await notice.innerText()).toContain('1 of your changes conflicts'))
 })
 
+async function twoDays(): Promise<{ ann: Person; ben: Person }> {
+  const { ann, ben } = await sharedNote('We ship on Monday. Bye now.')
+  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection/)
+  await ann.page.context().setOffline(true)
+  await replaces(ann, 'Monday', 'Tuesday')
+  await ann.sees('On this device, not sent yet')
+  await replaces(ben, 'Monday', 'Friday')
+  await ben.sees('Saved')
+  await ann.page.context().setOffline(false)
+  return { ann, ben }
+}
+
+it('Ctrl Z undoes "Use mine"', async () => {
+  const { ann, ben } = await twoDays()
+  await ann.page.getByRole('button', { name: 'Use mine' }).click()
+  await shows(ann, 'We ship on Tuesday. Bye now.')
+  await ann.page.keyboard.press('ControlOrMeta+z')
+  await shows(ann, 'We ship on Friday. Bye now.')
+  await shows(ben, 'We ship on Friday. Bye now.')
+})
+
+it('the card of a conflict says so and keeps both sentences, and Ctrl Z undoes that', async () => {
+  const { ann, ben } = await twoDays()
+  await ann.page.locator('[data-test=conflict]').getByRole('button', { name: 'Show' }).click()
+  const card = ann.page.locator('[data-test=thread]')
+  await card.getByText('Conflict: two people changed these words').waitFor()
+  await ann.screenshot('conflict-card')
+  await card.getByRole('button', { name: 'Keep both' }).click()
+  for (const person of [ann, ben]) await shows(person, 'We ship on Friday. We ship on Tuesday. Bye now.')
+  await ann.page.keyboard.press('ControlOrMeta+z')
+  await shows(ben, 'We ship on Friday. Bye now.')
+})
+
 it('"Accept all" asks once before it accepts a long conflict without a rejected part', async () => {
   const { ann, ben } = await sharedNote('Tue: Bo')
   ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection|409/)

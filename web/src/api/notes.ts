@@ -185,6 +185,8 @@ export function notesApi(send: Send) {
           ...(agreed.skipMissing && { 'Skip-Missing': 'true' }),
         },
       }),
+    keepBoth: (id: string, thread: string, showWithheld?: true) =>
+      send<Thread>(`${at(id)}/threads/${thread}/keep-both`, { method: 'POST', headers: agreement(showWithheld) }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
     reply: (id: string, thread: string, comment: NewComment) =>
       send<Thread>(`${at(id)}/threads/${thread}/comments`, { method: 'POST', body: comment }),

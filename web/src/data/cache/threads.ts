@@ -13,6 +13,7 @@ export function threadOf({ threadId = '', revision = 0, thread }: LiveData['note
     ...(anchor ? { anchor: { version: anchor.version ?? 0, from: anchor.from ?? 0, to: anchor.to ?? 0 } } : {}),
     ...(replacement === undefined ? {} : { replacement, replaces, outdated, accepted }),
     ...(thread.companions ? { companions: thread.companions } : {}),
+    ...(thread.conflict ? { conflict: true, canKeepBoth: thread.canKeepBoth ?? false } : {}),
     ...(resolvedAt ? { resolvedAt, resolvedBy: { id: resolvedBy, name: resolvedByName } } : {}),
     comments: comments.map(({
       id = '', authorId = '', authorName = '', guest, assistant, body = '', createdAt = '', editedAt, reactions = [],

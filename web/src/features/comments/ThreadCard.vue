@@ -36,6 +36,7 @@ const suggests = computed(() => props.thread.replacement !== undefined)
 const isPrivate = computed(() => suggests.value || !props.thread.comments.some((one) => one.public || one.guest))
 const pending = computed(() => isPending(props.thread))
 const words = computed(() => {
+  if (pending.value && props.thread.conflict) return t(props.gone ? 'conflict.outdated' : 'conflict.pending')
   if (pending.value) return t(props.gone ? 'suggestions.outdated' : 'suggestions.pending')
   if (suggests.value) return t(props.thread.accepted ? 'suggestions.accepted' : 'suggestions.rejected')
   if (!props.thread.quote) return t('comments.whole')
@@ -71,7 +72,7 @@ function cancel() {
 async function resolve(accept = false) {
   const next = card.value?.nextElementSibling
   if (!canResolve.value) return
-  if (accept) await resolving.accept(props.thread.id, props.session.flush())
+  if (accept) await resolving.accept(props.thread.id, props.session.flush(), props.thread.conflict)
   else await resolving.change((api, id) => api.resolveThread(id, props.thread.id, !props.thread.resolvedAt))
   await nextTick()
   if (isFocusLost() && next instanceof HTMLElement) next.focus()
@@ -140,6 +141,13 @@ watch(() => comments.active, show, { flush: 'post' })
     <SuggestionCompanions v-if="pending && !gone" :note-id="note.id" :thread="thread" />
     <div v-if="pending && canResolve" class="flex flex-wrap gap-2">
       <AppButton v-if="canEdit && !gone" kind="primary" :disabled="resolving.busy.value" @click="resolve(true)">{{ $t('suggestions.accept') }}</AppButton>
+      <AppButton
+        v-if="canEdit && thread.canKeepBoth"
+        :disabled="resolving.busy.value"
+        @click="resolving.keepBoth(thread.id, session.flush())"
+      >
+        {{ $t('conflict.keepBoth') }}
+      </AppButton>
       <AppButton :disabled="resolving.busy.value" @click="resolve()">{{ $t(canEdit ? 'suggestions.reject' : 'suggestions.withdraw') }}</AppButton>
     </div>
     <CommentForm

@@ -12,6 +12,7 @@ import { withThread } from '@/data/cache/threads'
 import { askingBeforeShowing } from '../sharing/withheld'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
+import { decided } from './undoable'
 
 const questionAboutParts = (): Question => ({
   title: t('suggestions.parts.title'),
@@ -64,12 +65,30 @@ export function useThreadActions(noteId: () => string) {
   /** Fails where `accept` would ask about missing parts. */
   const acceptUnlessInDoubt = (thread: string) => change((_, note) => requestAccept(note, thread))
 
+  /** Makes a request whose edit the person can undo. */
+  function undoably(note: string, request: () => Promise<Thread>): Promise<Thread> {
+    decided.add(note)
+    return request().catch((err: unknown) => {
+      decided.delete(note)
+      throw err
+    })
+  }
+
   /** `typed` settles when the person's own edits are saved. */
-  async function accept(thread: string, typed?: Promise<unknown>): Promise<boolean> {
+  const keepBoth = (thread: string, typed: Promise<unknown>) =>
+    change(async (api, note) => {
+      await typed
+      return undoably(note, () => askingBeforeShowing((showWithheld) => api.keepBoth(note, thread, showWithheld)))
+    })
+
+  /** `typed` settles when the person's own edits are saved. */
+  async function accept(thread: string, typed?: Promise<unknown>, isConflict = false): Promise<boolean> {
     const button = document.activeElement
     const accepted = await change(async (_, note) => {
       await typed
-      return askingOn('part-missing', questionAboutParts, (skipMissing) => requestAccept(note, thread, { skipMissing }))
+      const request = () =>
+        askingOn('part-missing', questionAboutParts, (skipMissing) => requestAccept(note, thread, { skipMissing }))
+      return isConflict ? undoably(note, request) : request()
     })
     if (!needsAgreement(failure.value)) return accepted
     failure.value = undefined // the person has declined
@@ -107,5 +126,5 @@ export function useThreadActions(noteId: () => string) {
     return sent
   }
 
-  return { busy, failure, change, accept, acceptUnlessInDoubt, removeThread, removeComment, send }
+  return { busy, failure, change, accept, acceptUnlessInDoubt, keepBoth, removeThread, removeComment, send }
 }

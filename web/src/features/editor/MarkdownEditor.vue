@@ -14,6 +14,7 @@ import { useWriterName, writerOf } from '@/data/people/writer'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { useAnchors } from '../comments/anchors'
+import { decided } from '../comments/undoable'
 import { useNewThread } from '../comments/begin'
 import { useMentionable } from '../comments/mentionable'
 import { useThreads } from '../comments/queries'
@@ -195,9 +196,16 @@ onMounted(() => {
     show(hidden.setHides(!markdown))
   }
   const exchange = new CursorExchange(editor, shared, session, hidden, live.select)
+  decided.clear()
+  function showEdit(change: ChangeSet, by: string) {
+    const isOwn = by === account.user?.id
+    if (!isOwn || !decided.delete(session.id!) || change.empty) return show(change, isOwn ? undefined : by)
+    shared.requested(change)
+    if (matchMedia('(pointer: fine)').matches) editor.focus() // for Ctrl Z; a phone would open its keyboard
+  }
   const stop = session.listen({
     changed: () => exchange.update(),
-    edited: (change, by) => show(hidden.edited(change), by === account.user?.id ? undefined : by),
+    edited: (change, by) => showEdit(hidden.edited(change), by),
   })
   const markThreads = () =>
     editor.dispatch({ effects: markComments.of([...commented(), ...suggested()].map(inEditor)) })

@@ -32,10 +32,8 @@ function show(thread: string) {
   comments.choose(thread)
 }
 
-async function accept(thread: string) {
-  await props.session.flush()
-  await actions.accept(thread)
-}
+const accept = (thread: string) => actions.accept(thread, props.session.flush(), true)
+const keepBoth = (thread: string) => actions.keepBoth(thread, props.session.flush())
 </script>
 
 <template>
@@ -49,6 +47,9 @@ async function accept(thread: string) {
       <li v-for="thread in open" :key="thread.id" class="mt-2 flex flex-wrap items-baseline-last gap-2">
         <SuggestedWords class="min-w-32 flex-1" :replaces="thread.replaces" :replacement="thread.replacement" />
         <AppButton @click="show(thread.id)">{{ $t('conflict.show') }}</AppButton>
+        <AppButton v-if="thread.canKeepBoth" :disabled="actions.busy.value" @click="keepBoth(thread.id)">
+          {{ $t('conflict.keepBoth') }}
+        </AppButton>
         <AppButton v-if="!thread.outdated" kind="primary" :disabled="actions.busy.value" @click="accept(thread.id)">{{ $t('conflict.useMine') }}</AppButton>
         <SuggestionCompanions v-if="!thread.outdated" class="w-full" :note-id="noteId" :thread="thread" />
       </li>

@@ -1,3 +1,4 @@
+import { isolateHistory } from '@codemirror/commands'
 import { type ChangeSet, Transaction } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { hideName, movedPlace, peopleWithCursors, type Place, placeCursor, removeCursor } from './cursors'
@@ -56,6 +57,14 @@ export class SharedText {
     change.iterChanges((_fromA, _toA, _fromB, toB) => (end = toB))
     if (person) this.moved.set(person, { anchor: end, head: end })
     this.show()
+  }
+
+  /** The server has made a change that the person asked for. They can undo it, unless it must wait with others. */
+  requested(change: ChangeSet): void {
+    if (this.held || this.view.compositionStarted) return this.edited(change)
+    this.mapMoved(change)
+    const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(true), isolateHistory.of('full')]
+    this.view.dispatch({ changes: change, annotations, userEvent: 'remote' })
   }
 
   /** Somebody moved their cursor. The place is in the text with all edits. */

@@ -47,7 +47,7 @@ export function undoHistory(resumed?: EditorState): Extension {
 }
 
 const guard = EditorState.transactionExtender.of((tr) => {
-  if (!tr.docChanged || !tr.annotation(Transaction.remote)) return null
+  if (!tr.docChanged || !tr.annotation(Transaction.remote) || tr.annotation(Transaction.addToHistory)) return null
   const { startState } = tr
   const bare = EditorState.create({ doc: startState.doc, extensions: stepsOf(startState) }) // it needs no parsing
   const safe = { undo: safeSteps(bare, undo, tr.changes), redo: safeSteps(bare, redo, tr.changes) }
