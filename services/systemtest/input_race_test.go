@@ -140,6 +140,15 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 		a.must(err)
 		ids["id"] = n.ID
 		a.do(a.ann, http.MethodDelete, "/api/v1/notes/"+n.ID, nil)
+	case x.id == "keepBothSentences":
+		n, err := a.ann.Create(a.ctx(), name, "Price: 120")
+		a.must(err)
+		var merged struct{ Conflicts []struct{ ThreadID string } }
+		edits := []args{{"key": "late", "change": []any{7, []any{3, "150"}}}}
+		late := args{"version": 1, "base": "Price: 100", "edits": edits}
+		_, err = a.ann.Do(a.ctx(), http.MethodPost, noteAt(n.ID, "/changes/merge"), nil, late, &merged)
+		a.must(err)
+		ids["id"], ids["threadId"] = n.ID, merged.Conflicts[0].ThreadID
 	case x.id == "updateTask":
 		n, err := a.ann.Create(a.ctx(), name, "- [ ] Call")
 		a.must(err)
