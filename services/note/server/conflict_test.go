@@ -2,6 +2,7 @@ package server_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"noteworks.dev/services/api/edit"
@@ -48,6 +49,34 @@ func TestAMergeThatContinuesAnotherExtendsItsSuggestion(t *testing.T) {
 	ben.do("POST", threads(n.Id)+"/"+id+"/accept", nil).Want(http.StatusOK)
 	if text := ann.reads(n.Id).Body; text != typed {
 		t.Errorf("after accepting, the text is %q", text)
+	}
+}
+
+func TestTwoPeopleWhoGoOnTypingInOneSentenceHaveOneConflict(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	const anns, bens = " and Ann brings a cake for all", " while Ben books the big room."
+	for name, text := range map[string]func(ann, ben string) string{
+		"at its end":    func(ann, ben string) string { return "Hello all. We meet" + ann + ben },
+		"at two places": func(ann, ben string) string { return "We meet" + ann + " today" + ben + "\n\nBye" },
+	} {
+		n := ann.writes("Plan", text("", ""))
+		late := lateChange(n, text("", bens[:5]))
+		for end := 5; end <= len(bens); end += 5 {
+			ann.changes(ann.reads(n.Id), map[string]any{"body": text(anns[:end], "")})
+			if end > 5 {
+				late = goesOn(late, text("", bens[:end-5]), text("", bens[:end]))
+			}
+			ann.merges(n.Id, late)
+		}
+		ids := ann.threadIDs(n)
+		if len(ids) != 1 {
+			t.Fatalf("%s: %d conflicts", name, len(ids))
+		}
+		ann.do("POST", threads(n.Id)+"/"+ids[0]+"/keep-both", nil).Want(http.StatusOK)
+		if got := ann.reads(n.Id).Body; !strings.Contains(got, "We meet"+anns) || !strings.Contains(got, bens) {
+			t.Errorf("%s: the text is %q", name, got)
+		}
 	}
 }
 

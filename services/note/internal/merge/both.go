@@ -77,11 +77,7 @@ func proseAt(text string, from, to int) (p prose, ok bool) {
 	p.from, p.to = len(head), len(head)+len(words)
 	body := len(frontmatter.Find(text).Text)
 	for _, n := range parseBlocks(text[body:], nil).all() {
-		if quoted, is := strings.CutPrefix(n.text, "> "); is && n.kind == kindQuote && !strings.Contains(quoted, "\n") {
-			if inner := parseBlocks(quoted, nil).all(); len(inner) == 1 {
-				n = &node{kind: inner[0].kind, start: n.start, marker: n.marker + "> ", text: quoted}
-			}
-		}
+		n = unquoted(n)
 		at := body + n.start + len(n.marker)
 		if !isPlain(n) || p.from < at || p.to > at+len(n.text) {
 			continue
@@ -99,6 +95,19 @@ func proseAt(text string, from, to int) (p prose, ok bool) {
 		return p, true
 	}
 	return p, false
+}
+
+// unquoted returns the block in a quote of one line, or else n.
+func unquoted(n *node) *node {
+	text, is := strings.CutPrefix(n.text, "> ")
+	if !is || n.kind != kindQuote || strings.Contains(text, "\n") {
+		return n
+	}
+	inner := parseBlocks(text, nil).all()
+	if len(inner) != 1 {
+		return n
+	}
+	return &node{kind: inner[0].kind, start: n.start, marker: n.marker + "> ", text: text}
 }
 
 // isPlain reports whether the sentences of a block can be repeated. Those of a comment could leave it.

@@ -75,36 +75,16 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		if err != nil || done == len(late.Edits) {
 			return nil, err
 		}
-		base, _ := late.textAfter(done) // check has applied them
-		if err := checkOwn(actor, base, late.Edits[done:], text); err != nil {
-			return nil, err
-		}
-		merged, err := mergeTexts(ctx, base, text, n.Body)
+		a, next, err := late.merge(ctx, actor, done, text, n.Body, open)
 		if err != nil {
 			return nil, err
 		}
-		key := late.Edits[len(late.Edits)-1].Key
-		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key, TypedAt: late.TypedAt}
-		for _, e := range late.Edits[done : len(late.Edits)-1] {
-			a.Includes = append(a.Includes, e.Key)
-		}
-		idOf := func(i int) thread.ID { return conflictID(actor, key, i) }
-		next := thread.Merge{
-			Text: merged.Text, Key: key, Proposals: thread.Proposals(merged.Conflicts, idOf), Earlier: open,
-			Others: othersOf(&n.Note, missed),
-		}
-		if len(open) > 0 && len(merged.Conflicts) > 0 {
-			whole, err := mergeTexts(ctx, late.Base, text, merged.Text)
-			if err != nil {
-				return nil, err
-			}
-			next = extended(next, whole, a.Change, idOf)
-		}
+		next.Others = othersOf(&n.Note, missed)
 		if next.Replaces {
 			m.Conflicts = nil
 		}
 		for _, p := range next.Proposals {
-			saved, _ := edit.Slice(merged.Text, p.From, p.To) // the merge has found them there
+			saved, _ := edit.Slice(next.Text, p.From, p.To) // the merge has found them there
 			m.Conflicts = append(m.Conflicts, Conflict{p.ID, saved, p.Replacement})
 		}
 		a.Also, err = thread.Threads{DB: s.DB}.SaveConflicts(tx, actor, n, next)
@@ -112,6 +92,36 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 	})
 	m.Access = n
 	return m, err
+}
+
+// merge merges the edits after the first done ones, which lead to text, into the saved text. open are the conflicts of
+// the first ones.
+func (l Late) merge(
+	ctx context.Context, actor note.Actor, done int, text, saved string, open []thread.Thread,
+) (_ *typing.Amendment, next thread.Merge, err error) {
+	base, _ := l.textAfter(done) // check has applied them
+	if err := checkOwn(actor, base, l.Edits[done:], text); err != nil {
+		return nil, next, err
+	}
+	merged, err := mergeTexts(ctx, base, text, saved)
+	if err != nil {
+		return nil, next, err
+	}
+	key := l.Edits[len(l.Edits)-1].Key
+	a := &typing.Amendment{Change: merge.Between(saved, merged.Text), Key: key, TypedAt: l.TypedAt}
+	for _, e := range l.Edits[done : len(l.Edits)-1] {
+		a.Includes = append(a.Includes, e.Key)
+	}
+	idOf := func(i int) thread.ID { return conflictID(actor, key, i) }
+	next = thread.Merge{Text: merged.Text, Key: key, Proposals: thread.Proposals(merged.Conflicts, idOf), Earlier: open}
+	if len(open) == 0 || len(merged.Conflicts) == 0 {
+		return a, next, nil
+	}
+	whole, err := mergeTexts(ctx, l.Base, text, merged.Text)
+	if err != nil {
+		return nil, next, err
+	}
+	return a, extended(next, whole, a.Change, idOf), nil
 }
 
 // mergeTexts merges the change from base to text into the saved text.
