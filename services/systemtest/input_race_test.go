@@ -193,6 +193,8 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 	switch x.id {
 	case "createGroup", "updateGroup": // each name exists once
 		a.bodies[x.id] = a.bodies[x.id].set("name", "Group of "+name)
+	case "setPendingShare", "deletePendingShare":
+		a.tell(a.ann, http.MethodPut, noteAt(ids["id"], "/invitations/", ids["invitationId"]), args{"role": "editor"})
 	case "unshareNote":
 		a.must(a.ann.Share(a.ctx(), ids["id"], ids["userId"], "editor"))
 	case "unshareWithGroup":
