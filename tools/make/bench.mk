@@ -61,6 +61,10 @@ bench-events: ## Measure publishing to three NATS servers with 2 ms on every lin
 bench-relevance: $(POSTGRES) test/peers/node_modules ## Compare what the search finds with a BM25 library: COLLECTION=a folder with CISI or Cranfield
 	@COLLECTION='$(abspath $(COLLECTION))' go test -v -run '^$$' -bench Relevance -benchtime 1x ./services/note/server
 
+.PHONY: bench-merge
+bench-merge: need-go ## Compare the offline merge with git's, on the concurrent edits of Markdown in REPOS='Git folders'
+	@REPOS='$(abspath $(REPOS))' go test -v -run '^$$' -bench RealEdits -benchtime 1x ./services/note/internal/merge
+
 .PHONY: bench-screens
 bench-screens: need-chromium ready ## Measure a key press to the other person's screen in two real browsers; part of BENCH=typing
 	@$(with_browser) npm run --prefix web --silent bench -- typing
