@@ -32,24 +32,6 @@ func ContextOf(text string, p edit.Passage) (c Context, ok bool) {
 	return c, !CutsCharacter(text, from) && !CutsCharacter(text, from+len(p.Words))
 }
 
-// SentencesAt returns those that the range [from:to] of a text touches, as far as its Context reaches.
-func SentencesAt(text string, from, to int) string {
-	words, err := edit.Slice(text, from, to)
-	if err != nil {
-		return ""
-	}
-	c, _ := around(text, edit.Passage{From: from, Words: words})
-	var touched strings.Builder
-	at := -len(c.Before)
-	for _, sentence := range spacedSentences(c.Before + words + c.After) {
-		if at <= len(words) && at+len(sentence) >= 0 {
-			touched.WriteString(sentence)
-		}
-		at += len(sentence)
-	}
-	return touched.String()
-}
-
 // around also returns the passage's offset in bytes.
 func around(text string, p edit.Passage) (c Context, from int) {
 	head, _ := edit.Slice(text, 0, p.From) // the passage stands

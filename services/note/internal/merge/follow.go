@@ -10,7 +10,7 @@ const maxFollowed = 20_000
 
 // followSentences handles paragraphs that the other side has divided or joined. It makes a side's change of a
 // sentence at the sentence's new place, and in the base, so that only the move is left to merge.
-func followSentences(root *unit, s side, m *moves) {
+func followSentences(root *unit, s side) {
 	var places, ownPlaces index // where the other side and this one have put sentences
 	// A new copy of a repeated text need not have come from this one.
 	all := root.in[base].all()
@@ -29,8 +29,7 @@ func followSentences(root *unit, s side, m *moves) {
 		match(sentences, s, parseSentences(u.in[s].text))
 		for _, sentence := range sentences.in[base].children {
 			bothMove := sentence.unit.in[s] == nil && ownPlaces[sentence.text] != nil
-			c := lateChange{text: sentence.text, late: sentence.unit.each(textOf)[late]}
-			if !bothMove && (s == saved || m.request(c)) {
+			if !bothMove {
 				followSentence(u, s, sentence, places[sentence.text])
 			}
 		}

@@ -6,7 +6,7 @@ import (
 )
 
 // mergeTokens merges texts as diff3 does lines. Changes merge if an unchanged token is between them.
-func mergeTokens(t texts, split func(string) []string, m *moves) (all []piece) {
+func mergeTokens(t texts, split func(string) []string) (all []piece) {
 	tokens := [3][]string{split(t[base]), split(t[late]), split(t[saved])}
 	var from, unchangedTo [3]int
 	mergeUntil := func(to [3]int) {
@@ -14,7 +14,7 @@ func mergeTokens(t texts, split func(string) []string, m *moves) (all []piece) {
 		for s := range part {
 			part[s] = strings.Join(tokens[s][from[s]:to[s]], "")
 		}
-		if text, ok := m.agree(part); !ok {
+		if text, ok := part.agree(); !ok {
 			all = append(all, conflict(part)...)
 		} else if text != "" {
 			all = append(all, agreed(text))

@@ -8,17 +8,18 @@
 //   - A task's box, date and assignees merge with each other, but not with a change of its words.
 //   - Changes to different units merge, and the same change on both sides counts once.
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
-//   - If a side has moved words into a conflict, or the late side out of one, the other half of that move is a
-//     conflict, too. No word that the late side has moved into a conflict leaves the result, except a filler.
-//   - If accepting some conflicts would take a word that both sides have kept out of the note, one of them has a
-//     Move for it, unless it is a filler.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
+//   - The result passes the checks of check.go and checkplace.go. Otherwise the saved text stays, and the whole late
+//     change is one conflict. Accepting all conflicts loses no word and doubles no unit either.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
 //
 // The three texts are parsed into trees of nodes. match pairs the nodes into units, arrange builds the result's
 // tree of them, and write turns it into text. A block that both sides have changed takes the same steps with its
 // sentences or lines.
+//
+// The merge runs once, and looks for no moved words. Mend a wrong merge by a check, never by another rule of likeness:
+// on real edits, such rules doubled more text than they saved.
 //
 // Imports the packages edit, frontmatter and markdown, and Unicode's segmentation. Knows nothing of notes or
 // storage.
@@ -38,8 +39,6 @@ const (
 	maxUnit = 1000
 	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
-	// maxReviews limits how often a merge is repeated to keep moves whole. The last one only suggests.
-	maxReviews = 6
 	// maxUnits limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
 	maxUnits = 50_000
 )
@@ -50,29 +49,24 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	if text, ok := whole.agree(); ok {
 		return resultOf([]piece{agreed(text)}, whole), nil
 	}
-	at := run{ctx: ctx, moves: newMoves(whole), sections: keptSections{}}
+	at := run{ctx: ctx, sections: keptSections{}}
 	var blocks [3]frontmatter.Block
 	var t texts
 	for s, text := range whole {
 		blocks[s] = frontmatter.Find(text)
 		t[s] = text[len(blocks[s].Text):]
 	}
-	pieces := mergeAll(blocks, t, at)
-	for attempt := 1; attempt <= maxReviews && !at.stopped() && at.moves.review(pieces); attempt++ {
-		at.moves.refusesAll = attempt == maxReviews
-		pieces = mergeAll(blocks, t, at)
-	}
+	r := resultOf(mergeAll(blocks, t, at), whole)
 	if err := ctx.Err(); err != nil {
 		return Result{}, err
 	}
-	return resultOf(pieces, whole), nil
+	return newChecker(whole).checked(ctx, r), ctx.Err()
 }
 
 // run is what a part of a merge gets from the one around it.
 type run struct {
 	ctx      context.Context //nolint:containedctx // it lasts for one call of Merge
 	depth    int             // of merges within others: of quotes, of suggested tables, and of repeated ones
-	moves    *moves
 	sections keptSections
 }
 
@@ -81,19 +75,13 @@ func (r run) deeper() run {
 	return r
 }
 
-// forSuggestion returns a run for a text that is only suggested, so that its moves do not matter.
-func (r run) forSuggestion() run {
-	r.moves = newMoves(texts{})
-	return r
-}
-
 // stopped reports whether Merge is going to discard the result.
 func (r run) stopped() bool { return r.ctx.Err() != nil }
 
 // mergeAll merges the front matter, and the texts below it.
 func mergeAll(blocks [3]frontmatter.Block, t texts, at run) []piece {
-	pieces := mergeProperties(blocks, at.moves)
-	if text, ok := at.moves.agree(t); ok && !at.moves.displaced.haveAnyOf(t) {
+	pieces := mergeProperties(blocks)
+	if text, ok := t.agree(); ok {
 		return append(pieces, agreed(text))
 	}
 	return append(pieces, mergeParts(t, at.sections.parse, at)...)
@@ -107,11 +95,11 @@ func mergeParts(t texts, parse parser, at run) []piece {
 			return nil
 		}
 		if strings.Count(text, "\n") >= maxUnits {
-			return mergeTokens(t, linesOf, at.moves)
+			return mergeTokens(t, linesOf)
 		}
 		roots[s] = parse(text)
 		if len(roots[s].children) > maxUnits {
-			return mergeTokens(t, spacedSentences, at.moves)
+			return mergeTokens(t, spacedSentences)
 		}
 	}
 	return mergeTrees(t, roots, parse, at)
@@ -131,18 +119,15 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 	addUnits(root)
 	for _, s := range changed() {
 		separateReplaced(root, s)
-		followSentences(root, s, at.moves)
+		followSentences(root, s)
 	}
 	separateOrphans(root, at)
 	markContinuations(root)
+	keepPlainHeadings(root)
 	for range maxAttempts {
 		if at.stopped() {
 			return nil
 		}
-		at.moves.markStranded(root)
-		at.moves.markDoubled(root)
-		at.moves.displaced.markSources(root)
-		separateJoinedItems(root)
 		arrange(root)
 		if at.depth < maxDepth && at.sections.addContested(root, t) {
 			return mergeParts(t, parse, at.deeper())
@@ -152,7 +137,6 @@ func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 		if len(misplaced) == 0 {
 			return w.pieces
 		}
-		at.moves.learn(w.pieces) // a stranded unit may be what is missing
 		if !suggestAdditions(misplaced) && !collapseOwners(misplaced) {
 			break
 		}
@@ -195,40 +179,38 @@ func mergeUnit(u *unit, at run) []piece {
 		return []piece{agreed(u.shape().text)}
 	}
 	t := u.each(textOf)
-	text, ok := at.moves.agree(t)
-	mayRestorePart := u.shape().kind.hasParts() && at.moves.displaced.haveAnyOf(t)
-	if ok && !u.in[late].unfit && !mayRestorePart {
+	text, ok := t.agree()
+	if ok && !u.in[late].unfit {
 		return []piece{agreed(text)}
 	}
-	isRefused := !ok && !u.isWrittenBy(saved)
 	switch u.shape().kind {
 	case kindItem:
-		return mergeItem(t, isRefused, at)
+		return mergeItem(t, at)
 	case kindParagraph:
 		return mergeParts(t, sentenceParser(t), at)
 	case kindCode:
 		return mergeParts(t, parseLines, at)
 	case kindTable, kindRow:
-		if isRefused || isAnotherRow(u, late) || isAnotherRow(u, saved) {
+		if isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
-		return mergeRow(t, u.in[late].unfit, at.moves)
+		return mergeRow(t, u.in[late].unfit)
 	case kindQuote:
 		return mergeQuote(t, at)
 	case kindOpaque:
 		return conflict(t)
 	default:
-		return mergeWhole(t, at.moves)
+		return mergeWhole(t)
 	}
 }
 
 // mergeWhole merges a sentence, heading, cell or line of code.
-func mergeWhole(t texts, m *moves) []piece {
-	if text, ok := m.agree(t); ok {
+func mergeWhole(t texts) []piece {
+	if text, ok := t.agree(); ok {
 		return []piece{agreed(text)}
 	}
 	if utf8.RuneCountInString(t[base]) > maxUnit {
-		return mergeTokens(t, spacedWords, m)
+		return mergeTokens(t, spacedWords)
 	}
 	return conflict(t)
 }
@@ -239,7 +221,7 @@ func mergeQuote(t texts, at run) []piece {
 	var inner texts
 	for s, text := range t {
 		if at.depth >= maxDepth || strings.Count("\n"+text, "\n"+marker) != strings.Count(text, "\n")+1 {
-			return mergeWhole(t, at.moves)
+			return mergeWhole(t)
 		}
 		inner[s] = strings.ReplaceAll(text[len(marker):], "\n"+marker, "\n")
 	}

@@ -23,11 +23,6 @@ const (
 func (k kind) isProse() bool { return k == kindHeading || k == kindItem || k == kindParagraph }
 func (k kind) hasText() bool { return k != kindRoot && k != kindList }
 
-// hasParts reports whether a text is merged by its sentences, lines or blocks.
-func (k kind) hasParts() bool {
-	return k == kindParagraph || k == kindItem || k == kindCode || k == kindQuote
-}
-
 // node is a part of one of the three texts. In the text, it is gap, marker and text, and then its children.
 type node struct {
 	kind  kind

@@ -37,7 +37,7 @@ func mergeAtLatePlace(u *unit, at run) string {
 	for s, n := range u.in {
 		moved.join(side(s), indentedCopy(n, indentChange(n, u.in[late])))
 	}
-	return joined(mergeUnit(moved, at.forSuggestion()), lateOf)
+	return joined(mergeUnit(moved, at), lateOf)
 }
 
 // copyAdditions gives a late node copies of the children that the saved side has added to it.

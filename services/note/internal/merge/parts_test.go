@@ -84,7 +84,7 @@ func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
 		{
 			"reworded tasks that swap their people and dates",
 			"- [ ] Pay rent @Ann Mon\n- [ ] Call @Ben Tue", "- [ ] Pay rent now @Ben Tue\n- [ ] Call soon @Ann Mon",
-			"- [ ] Call @Ben Tue", "{- [ ] Pay rent now @Ben Tue\n→}- [ ] Call soon @Ann Mon",
+			"- [ ] Call @Ben Tue", "- [ ] {Pay rent now @Ben Tue\n- [ ] Call soon @Ann Mon→Call @Ben Tue}",
 		},
 		{
 			"a new task that begins like a deleted one",
@@ -143,4 +143,39 @@ func TestAnyMixOfATasksPartsHasAResultThatFitsItsConflicts(t *testing.T) {
 		task := func() string { return []string{"- [ ] ", "- [x] "}[random.IntN(2)] + text() + words + text() }
 		shown(t, mustMerge(task(), task(), task()))
 	}
+}
+
+func TestSwappedNamesLeaveTheLabelsInPlace(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{{
+		"days that the note has elsewhere, too",
+		"Monday: Ann cooks.\n\nTuesday: Ben cooks.\n\nWe meet on Monday.",
+		"Monday: Ann cooks at six.\n\nTuesday: Ben cooks.\n\nWe meet on Tuesday.",
+		"Monday: Ben cooks.\n\nTuesday: Ann cooks.\n\nWe meet on Monday.",
+		"Monday: {Ann cooks at six→Ben cooks}.\n\nTuesday: {Ben→Ann} cooks.\n\nWe meet on Tuesday.",
+	}})
+}
+
+func TestWhatIsAddedBelowALabelStaysWithItsLine(t *testing.T) {
+	t.Parallel()
+	const item, heading = "- Step 1: Open the red valve", "# Step 1: Install the server\n\nRun apt."
+	const items = "- Step 1: Check the gauge\n- Step 2: Open the red valve"
+	const headings = "# Step 1: Back up the server\n\nCopy it.\n\n# Step 2: Install the server\n\nRun apt."
+	requireMerges(t, []example{
+		{"an item", item, items, item + "\n  - slowly", items + "\n  - slowly"},
+		{
+			"in doubt, it is suggested",
+			"- Todo: call the bank", "- Done: call the bank\n- Todo: call the vet",
+			"- Todo: call the bank\n  - IBAN 12",
+			"- Done: call the bank\n- Todo: call the vet{→\n- Todo: call the bank\n  - IBAN 12}",
+		},
+		{
+			"a heading that only gives a paragraph away",
+			"# Mon: Rome\n\nBring cash.\n\n- Forum", "# Mon: Rome by bus\n\n- Forum\n\n# Tips\n\nBring cash.",
+			"# Mon: Rome\n\nBring cash.\n\n- Forum\n- Pantheon",
+			"# Mon: Rome by bus\n\n- Forum\n- Pantheon\n\n# Tips\n\nBring cash.",
+		},
+		{"a bold label", "- Ann: pay", "- **Ann**: pay", "- Ann: pay\n  - 900", "- **Ann**: pay\n  - 900"},
+		{"a heading", heading, headings, heading + "\n\nTake version 3.", headings + "\n\nTake version 3."},
+	})
 }

@@ -19,8 +19,8 @@ type keyID struct {
 type keyed struct{ above, lines texts }
 
 // mergeProperties merges front matter by its keys. Saved keys keep their order, and new late ones follow.
-func mergeProperties(blocks [3]frontmatter.Block, m *moves) []piece {
-	if block, ok := m.agree(texts{blocks[base].Text, blocks[late].Text, blocks[saved].Text}); ok {
+func mergeProperties(blocks [3]frontmatter.Block) []piece {
+	if block, ok := (texts{blocks[base].Text, blocks[late].Text, blocks[saved].Text}).agree(); ok {
 		if block != "" {
 			block = strings.TrimSuffix(block, "\n") + "\n" // the other side may have added text
 		}
@@ -30,8 +30,8 @@ func mergeProperties(blocks [3]frontmatter.Block, m *moves) []piece {
 	all := []piece{agreed(fenceLine)}
 	var kept, wanted strings.Builder // the keys of the result, and those after all suggestions
 	for _, id := range order {
-		all = append(all, mergeLines(keys[id].above, m)...)
-		for _, p := range mergeLines(keys[id].lines, m) {
+		all = append(all, mergeLines(keys[id].above)...)
+		for _, p := range mergeLines(keys[id].lines) {
 			all = append(all, p)
 			kept.WriteString(p.text)
 			wanted.WriteString(p.late)
@@ -70,8 +70,8 @@ func keysOf(blocks [3]frontmatter.Block) (order []keyID, keys map[keyID]*keyed) 
 }
 
 // mergeLines merges whole lines as one unit. Their last line break keeps two conflicts apart.
-func mergeLines(t texts, m *moves) []piece {
-	if text, ok := m.agree(t); ok {
+func mergeLines(t texts) []piece {
+	if text, ok := t.agree(); ok {
 		return []piece{agreed(text)}
 	}
 	if slices.Contains(t[late:], "") {

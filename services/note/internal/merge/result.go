@@ -10,9 +10,6 @@ import (
 // any word after maxConflict.
 const longConflict, maxConflict = 8000, 9000
 
-// maxParts limits the places of one conflict, because a note has a limited number of threads.
-const maxParts = 100
-
 // Result is a merged text. Its line breaks are "\n".
 type Result struct {
 	Text      string
@@ -29,22 +26,17 @@ type Conflict struct {
 	Saved, Late string
 	// First and Next are the indexes of parts of the same conflict. After the last or only part comes the first one.
 	First, Next int
-	Moves       []Move
 }
 
 // piece is a part of the result, and what the late side has in its place. If they differ, it is a conflict.
-type piece struct {
-	text, late string
-	base       string // of a conflict
-}
+type piece struct{ text, late string }
 
 func agreed(text string) piece { return piece{text: text, late: text} }
 
-func disputed(t texts) piece { return piece{text: t[saved], late: t[late], base: t[base]} }
+func disputed(t texts) piece { return piece{text: t[saved], late: t[late]} }
 
 func conflict(t texts) []piece { return []piece{disputed(t)} }
 
-func baseOf(p piece) string  { return p.base }
 func savedOf(p piece) string { return p.text }
 func lateOf(p piece) string  { return p.late }
 
@@ -57,51 +49,21 @@ func joined(all []piece, of func(piece) string) string {
 	return text.String()
 }
 
-// AsConflict returns a result that keeps the saved text. All that r changes or suggests is one conflict in it, with a
-// part for each place.
-func (r Result) AsConflict() Result {
-	t, refusing := texts{r.from[saved], r.accepted, r.from[saved]}, newMoves(texts{})
-	refusing.refusesAll = true
-	one := resultOf(mergeTokens(t, linesOf, refusing), r.from)
-	if len(one.Conflicts) > maxParts {
-		return resultOf(conflict(t), r.from)
-	}
-	for i := range one.Conflicts {
-		one.Conflicts[i].First, one.Conflicts[i].Next = 0, (i+1)%len(one.Conflicts)
-	}
-	return one
-}
-
 // resultOf joins the pieces of the merge of some texts.
 func resultOf(all []piece, from texts) Result {
 	r := Result{Text: joined(all, savedOf), accepted: joined(all, lateOf), from: from}
-	var conflicts []texts
-	var parts []partIndex
 	at, start := 0, 0
 	for end := range len(all) + 1 {
 		if end < len(all) && (all[end].text != all[end].late || all[end].text == "") {
 			continue
 		}
 		differing := all[start:end]
-		t := texts{joined(differing, baseOf), joined(differing, lateOf), joined(differing, savedOf)}
+		t := texts{late: joined(differing, lateOf), saved: joined(differing, savedOf)}
 		if t[saved] != t[late] {
-			first := len(r.Conflicts)
 			r.addParts(at, t)
-			conflicts, parts = append(conflicts, t), append(parts, newPartIndex(r.Conflicts[first:]))
 		}
 		start = min(end+1, len(all))
 		at += edit.Length(t[saved]) + edit.Length(joined(all[end:start], savedOf))
-	}
-	l := newLinker(conflicts, texts{from[base], from[late], r.Text})
-	for i, own := range parts {
-		for _, m := range l.movesOf(i, conflicts[i][saved]) {
-			if m.To != Nowhere {
-				m.To = parts[m.To].with(m.Kept, late)[0]
-			}
-			for _, part := range own.with(m.Kept, saved) {
-				r.Conflicts[part].Moves = append(r.Conflicts[part].Moves, m)
-			}
-		}
 	}
 	return r
 }

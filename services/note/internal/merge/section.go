@@ -68,3 +68,12 @@ func firstKept(heading *unit) (first *node, isKept bool) {
 	endsSection := behind == nil || behind.level > 0 && behind.level <= heading.in[base].level
 	return first, len(kept) > deleted && endsSection
 }
+
+// keepPlainHeadings lets the headings that count as plain blocks stay, although the late side has deleted them.
+func keepPlainHeadings(root *unit) {
+	for _, old := range root.in[base].all() {
+		if u := old.unit; old.isSectionless() && u.in[saved] != nil && u.in[late] == nil {
+			u.stranded = true
+		}
+	}
+}

@@ -25,21 +25,6 @@ func separate(n *node, s side) {
 	}
 }
 
-// separateJoinedItems keeps the bullet of an item that the saved side has changed, and the late side has joined to
-// the stranded paragraph before it.
-func separateJoinedItems(root *unit) {
-	for _, old := range root.in[base].all() {
-		u := old.unit
-		if !u.isInAll() || old.prev == nil || !old.prev.unit.stranded || !u.isWrittenBy(saved) {
-			continue
-		}
-		if n := u.in[late]; u.in[saved].kind == kindItem && n.kind == kindParagraph {
-			n.unfit = true
-			n.leave(late)
-		}
-	}
-}
-
 // markContinuations suggests the sentences that the late side has added behind one that both have replaced. In the
 // text, they would seem to go on from the saved one. If they exceed one suggestion, they are saved all the same.
 func markContinuations(root *unit) {

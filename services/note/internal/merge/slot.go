@@ -79,5 +79,5 @@ func (s slots) areInPlace(old, fresh []*node) bool {
 // mayBeInserted reports whether a node in the place of an old one may have pushed it down, in a list that has grown.
 // A numbered slot is taken for filled, and one with the same words for ticked.
 func (s slots) mayBeInserted(n, old *node) bool {
-	return !s.has(old) || !isNumbered(old.marker) && !slices.Equal(contentWords(old.text), contentWords(n.text))
+	return !s.has(old) || !isNumbered(old.marker) && !slices.Equal(plainWords(old.text), plainWords(n.text))
 }

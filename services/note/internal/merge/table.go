@@ -43,10 +43,10 @@ func isAnotherRow(u *unit, s side) bool {
 }
 
 // mergeRow suggests the further cells that orphans has given the late row, and merges the others.
-func mergeRow(rows texts, hasOrphans bool, m *moves) []piece {
+func mergeRow(rows texts, hasOrphans bool) []piece {
 	ours, last := fieldsOf(rows[late]), len(fieldsOf(rows[base]))-1
 	if !hasOrphans || len(ours) <= last+1 {
-		return mergeCells(rows, m)
+		return mergeCells(rows)
 	}
 	rows[late] = strings.Join(ours[:last], "|") + "|"
 	further := strings.Join(ours[last:], "|")
@@ -54,11 +54,11 @@ func mergeRow(rows texts, hasOrphans bool, m *moves) []piece {
 		rows[base], rows[late] = strings.Join(cellsOf(rows[base]), "|"), strings.Join(cellsOf(rows[late]), "|")
 		further = "|" + further
 	}
-	return append(mergeCells(rows, m), piece{late: further})
+	return append(mergeCells(rows), piece{late: further})
 }
 
 // mergeCells merges a row cell by cell, if it has the same shape in all texts.
-func mergeCells(rows texts, m *moves) (all []piece) {
+func mergeCells(rows texts) (all []piece) {
 	old, ours, theirs := fieldsOf(rows[base]), fieldsOf(rows[late]), fieldsOf(rows[saved])
 	if len(ours) != len(old) || len(theirs) != len(old) {
 		return conflict(rows)
@@ -74,7 +74,7 @@ func mergeCells(rows texts, m *moves) (all []piece) {
 			}
 		}
 		all = append(all, agreed("|"))
-		all = append(all, mergeWhole(cell, m)...)
+		all = append(all, mergeWhole(cell)...)
 	}
 	return all[1:]
 }
@@ -112,8 +112,7 @@ const maxCells = 200_000
 func alignColumns(u *unit, at run) {
 	whole := u.each((*node).wholeText)
 	_, agrees := whole.agree()
-	// Even where only the late side has changed columns, a refused row must fit them.
-	if whole[late] == whole[base] || agrees && u.in[late].text == u.in[saved].text {
+	if agrees {
 		return
 	}
 	t := table{unit: u, cells: map[*node][]string{}, columns: newUnits(columnsOf(u.in[base]))}
@@ -142,8 +141,8 @@ func alignColumns(u *unit, at run) {
 		}
 	}
 	isOrphaned := func(row *node) bool { return t.orphans(row, saved) != "" }
-	if slices.ContainsFunc(u.in[saved].children, isOrphaned) || t.strandsColumn(at.moves) {
-		if !agrees && at.depth < maxDepth {
+	if slices.ContainsFunc(u.in[saved].children, isOrphaned) {
+		if at.depth < maxDepth {
 			whole[late] = t.merged(at)
 		}
 		u.collapse(whole)
@@ -153,22 +152,8 @@ func alignColumns(u *unit, at run) {
 // merged returns the rewritten table with the changes of both sides, so that accepting it only deletes columns.
 func (t table) merged(at run) string {
 	dedented := func(n *node) string { return strings.ReplaceAll(n.wholeText(), "\n"+n.marker, "\n") }
-	pieces := mergeParts(t.each(dedented), at.sections.parse, at.forSuggestion().deeper())
+	pieces := mergeParts(t.each(dedented), at.sections.parse, at.deeper())
 	return strings.ReplaceAll(joined(pieces, lateOf), "\n", "\n"+t.in[late].marker)
-}
-
-// strandsColumn reports whether the late side has deleted a column, and has one of its cells in a suggestion.
-func (t table) strandsColumn(m *moves) bool {
-	for _, column := range t.columns.in[saved].children {
-		if column.unit.presence != absent {
-			continue
-		}
-		isStranded := func(row *node) bool { return !m.request(lateChange{text: valueAt(t.cells[row], column.start)}) }
-		if !m.request(lateChange{text: column.text}) || slices.ContainsFunc(t.in[saved].children, isStranded) {
-			return true
-		}
-	}
-	return false
 }
 
 func isDisputed(u *unit) bool { return u.presence != present }

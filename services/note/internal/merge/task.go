@@ -76,11 +76,8 @@ func (t *task) hasPartsOf(other *task) bool {
 }
 
 // mergeItem merges the sentences of an item. A task's box is in none of them, so that it is never doubled.
-func mergeItem(t texts, isRefused bool, at run) []piece {
+func mergeItem(t texts, at run) []piece {
 	if p, ok := mergeTask(t); ok {
-		if !at.moves.request(lateChange{t[saved], p.text}) {
-			p.text, p.base = t[saved], t[base]
-		}
 		return []piece{p}
 	}
 	var boxes texts
@@ -88,9 +85,6 @@ func mergeItem(t texts, isRefused bool, at run) []piece {
 		boxes[s] = leadingBox.FindString(text)
 	}
 	if boxes[saved] == "" || boxes[base] == "" || boxes[late] != boxes[base] {
-		if isRefused && boxes != (texts{}) {
-			return conflict(t)
-		}
 		return mergeParts(t, sentenceParser(t), at)
 	}
 	for s := range t {

@@ -43,7 +43,7 @@ const (
 type unit struct {
 	in [3]*node // nil where a text does not have it
 
-	// stranded means that the late side has moved its words into a suggestion.
+	// stranded means that its deletion by the late side is only suggested.
 	stranded bool
 	presence presence
 	parent   *unit

@@ -64,6 +64,11 @@ func wordsOf(text string) (all []string) {
 	return all
 }
 
+// plainWords returns the words of a text in lower case, without the marks of emphasis and a task's box.
+func plainWords(text string) []string {
+	return wordsOf(strings.Map(plainRune, strings.ToLower(text[len(leadingBox.FindString(text)):])))
+}
+
 func countWords(all []string) map[string]int {
 	counts := map[string]int{}
 	for _, word := range all {

@@ -70,7 +70,7 @@ func keepsRow(u *unit) bool {
 // writeUnit returns the unit's offset in the result.
 func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 	if as.presence == suggested {
-		w.add(piece{late: w.gap(w.lastAccepted, u) + marker + u.shape().text, base: u.each(textOf)[base]})
+		w.add(piece{late: w.gap(w.lastAccepted, u) + marker + u.shape().text})
 		w.lastAccepted = u
 		return w.length
 	}
@@ -79,7 +79,7 @@ func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 	w.placed = append(w.placed, placement{u, start, as.ownerStart})
 	w.last = u
 	if as.presence == contested && u.in[late] == nil {
-		w.add(piece{text: gap + marker + u.shape().text, base: u.each(textOf)[base]})
+		w.add(piece{text: gap + marker + u.shape().text})
 		return start
 	}
 	w.add(piece{text: gap, late: w.gap(w.lastAccepted, u)}, agreed(marker))
