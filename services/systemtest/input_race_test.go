@@ -193,6 +193,8 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 	switch x.id {
 	case "createGroup", "updateGroup": // each name exists once
 		a.bodies[x.id] = a.bodies[x.id].set("name", "Group of "+name)
+	case "setAdmission": // with domains, the people of later operations could not sign up
+		a.bodies[x.id] = a.bodies[x.id].set("emailDomains", []string{})
 	case "setPendingShare", "deletePendingShare":
 		a.tell(a.ann, http.MethodPut, noteAt(ids["id"], "/invitations/", ids["invitationId"]), args{"role": "editor"})
 	case "unshareNote":

@@ -73,7 +73,7 @@ export async function joplinNote(path: string, all: string, folders: Folders): P
     title,
     properties: withProperties(front.properties(), origin.filter(([, value]) => value)),
     hasFrontMatter: true,
-    isDraft: front.isDraft || ('isDraft' in read && read.isDraft),
+    isDraft: front.isDraft || ('isDraft' in read && read.isDraft === true),
     body: paragraphs(task, read.body),
     tags: tagsOf(fields.id),
   }
