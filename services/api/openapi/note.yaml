@@ -488,7 +488,8 @@ paths:
           description: >-
             The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late
             edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version,
-            and that change or the edit is more than 3 seconds old.
+            and that change or the edit is more than 3 seconds old; an insertion may be 30 seconds old. Without the
+            header, a late edit is refused only if it overlaps one that it missed.
           schema: { type: integer, format: int32, minimum: 1 }
         - $ref: "#/components/parameters/TypedAt"
       requestBody:

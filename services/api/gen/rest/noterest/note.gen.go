@@ -1345,7 +1345,7 @@ type ChangeTextParams struct {
 	// TextChecksum The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
 	TextChecksum *TextChecksum `json:"Text-Checksum,omitempty"`
 
-	// SeenVersion The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old.
+	// SeenVersion The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old; an insertion may be 30 seconds old. Without the header, a late edit is refused only if it overlaps one that it missed.
 	SeenVersion *int32 `json:"Seen-Version,omitempty"`
 
 	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.

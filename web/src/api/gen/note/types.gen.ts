@@ -2260,7 +2260,7 @@ export type ChangeTextData = {
          */
         'Text-Checksum'?: string;
         /**
-         * The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old.
+         * The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old; an insertion may be 30 seconds old. Without the header, a late edit is refused only if it overlaps one that it missed.
          */
         'Seen-Version'?: number;
         /**
