@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/clipperhouse/uax29/v2/sentences"
+
+	"noteworks.dev/services/api/markdown"
 )
 
 var (
@@ -40,6 +42,13 @@ const anyTime = "00:00"
 // parseSentences divides a paragraph at Unicode's sentence boundaries, but only at those that are beyond doubt.
 // A line break counts as a space.
 func parseSentences(text string) *node { return parseLabelled(text, nil, boundaries{}) }
+
+// Sentences returns those of a paragraph, as a merge divides it.
+func Sentences(text string) []markdown.Range {
+	return mapNodes(parseLabelled(text, labelsIn(text), boundaries{}).children, func(n *node) markdown.Range {
+		return markdown.Range{From: n.start, To: n.start + len(n.text)}
+	})
+}
 
 func labelsIn(text string) map[string]bool {
 	labels, times := map[string]bool{}, 0

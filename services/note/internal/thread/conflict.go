@@ -12,7 +12,6 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
-	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -115,7 +114,7 @@ func (s Threads) conflictsOf(actor note.Actor, n *note.Access, m Merge) ([]Threa
 		t := &threads[i]
 		t.Names, t.Suggestion.Conflict = map[note.PersonID]string{}, &Conflict{Key: m.Key}
 		if p.Links.Next == "" && i < maxKeepBoth {
-			t.Suggestion.Conflict.Sentences = merge.LateSentences(m.Text, p.From, p.To, p.Replacement)
+			t.Suggestion.Conflict.Sentences = lateSentences(m.Text, p.From, p.To, p.Replacement)
 		}
 		if len(t.Suggestion.Conflict.Sentences) > MaxSuggestion {
 			t.Suggestion.Conflict.Sentences = ""
@@ -206,7 +205,7 @@ func (s Threads) KeepBoth(ctx context.Context, actor note.Actor, id note.ID, thr
 			return nil, errCannotKeepBoth()
 		}
 		text := edit.PlainBreaks(n.Body)
-		r, ok := merge.KeepBoth(text, t.Anchor.From, t.Anchor.To, t.Suggestion.Conflict.Sentences)
+		r, ok := keepingBoth(text, t.Anchor.From, t.Anchor.To, t.Suggestion.Conflict.Sentences)
 		if !ok {
 			return nil, errCannotKeepBoth()
 		}

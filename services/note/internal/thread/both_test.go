@@ -1,11 +1,10 @@
-package merge_test
+package thread
 
 import (
 	"strings"
 	"testing"
 
 	"noteworks.dev/services/api/edit"
-	"noteworks.dev/services/note/internal/merge"
 )
 
 func TestBothSentencesAreKeptWholeAndOnlyInProse(t *testing.T) {
@@ -37,7 +36,7 @@ func TestBothSentencesAreKeptWholeAndOnlyInProse(t *testing.T) {
 		late, after, _ := strings.Cut(rest, "}")
 		text, from, got := before+words+after, edit.Length(before), ""
 		to := from + edit.Length(words)
-		if r, ok := merge.KeepBoth(text, from, to, merge.LateSentences(text, from, to, late)); ok {
+		if r, ok := keepingBoth(text, from, to, lateSentences(text, from, to, late)); ok {
 			got, _ = edit.Replacing(edit.Length(text), r).Apply(text)
 		}
 		if got != want {
