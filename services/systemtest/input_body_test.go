@@ -74,6 +74,10 @@ func refusals(o operation, what string) []int {
 		if what == "without secret" || what == "secret as a text that is too long" || what == "without id" {
 			return []int{http.StatusNotFound}
 		}
+	case "openInvitation":
+		if what == "without code" || what == "code as a text that is too long" {
+			return []int{http.StatusForbidden}
+		}
 	case "register", "updateMe", "requestEmailChange":
 		return []int{http.StatusBadRequest, http.StatusForbidden}
 	}

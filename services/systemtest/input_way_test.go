@@ -84,7 +84,7 @@ func (w way) reaches(o operation) bool {
 	case w.how == byGroup: // an editor, who is neither the note's owner nor the comment's author
 		return o.ofNote() && !slices.Contains([]string{"deleteNote", "restoreNote", "moveNote", "setOwner", "updateComment", "deleteComment", "deleteThread"}, o.id)
 	case w.how == asGuest: // such an editor, who cannot share
-		sharing := regexp.MustCompile(`/(shares|groups|links|restricted|draft|access-requests)`)
+		sharing := regexp.MustCompile(`/(shares|groups|links|restricted|draft|access-requests|invitations)`)
 		shares := o.method != http.MethodGet && sharing.MatchString(o.path) || o.id == "listAccessRequests"
 		return o.id == "listUsers" || way{how: byGroup}.reaches(o) && !shares
 	case w.how == asAdmin:

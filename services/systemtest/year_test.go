@@ -178,6 +178,7 @@ func periodicJobs() map[string][]string {
 	return map[string][]string{
 		"user": {
 			"schedule-encrypt-factors", "schedule-end-overdue", "schedule-delete-old-audit", "schedule-delete-expired",
+			"schedule-check-links",
 		},
 		"note": {
 			"schedule-remind", "schedule-notify-followers", "schedule-remind-of-tasks", "schedule-delete-old",

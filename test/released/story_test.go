@@ -7,7 +7,6 @@ import (
 	"image/png"
 	"net/http"
 	"path"
-	"slices"
 	"strings"
 	"testing"
 
@@ -295,10 +294,13 @@ func goOnWithLinks(guest person, k keys) {
 		t.Errorf("the link with a password shows %+v", opened)
 	}
 	secret := k.Links["commenter"]
-	if guest.ask(http.MethodPost, "/api/v1/links/open", fields{"secret": secret}, &opened); opened.Title != "Plan" || !slices.Contains(opened.Threads, made{ID: threadID}) {
-		t.Errorf("the link for comments shows %+v", opened)
+	guest.ask(http.MethodPost, "/api/v1/links/open", fields{"secret": secret}, &opened)
+	// The members' threads are older than the link, so it has only that of its visitor.
+	if opened.Title != "Plan" || len(opened.Threads) != 1 || opened.Threads[0].ID == threadID {
+		t.Fatalf("the link for comments shows %+v", opened)
 	}
-	guest.makes("/api/v1/links/comments", fields{"secret": secret, "threadId": threadID, "name": "Lena", "body": "Good."})
+	reply := fields{"secret": secret, "threadId": opened.Threads[0].ID, "name": "Lena", "body": "Good."}
+	guest.makes("/api/v1/links/comments", reply)
 	var content string
 	if guest.ask(http.MethodPost, "/api/v1/links/file", fields{"secret": secret, "id": budgetID}, &content); content != budget {
 		t.Errorf("by the link, the file has %q", content)
