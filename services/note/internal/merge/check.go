@@ -11,13 +11,20 @@ import (
 const (
 	// maxDoubled is how many rare words two people may bring into different places by chance.
 	maxDoubled = 2
-	// minLine is the number of words from which a repeated line is no chance.
-	minLine = 6
+	// minLong is the number of words from which two people do not write the same by chance.
+	minLong = 6
 )
 
-// tally counts the words, the units and the long lines of a text. Units and lines are known by their words, so marks
-// do not change them.
-type tally struct{ words, units, lines map[string]int }
+// tally counts the words and the units of a text. Units are known by their words, so marks do not change them.
+type tally struct {
+	words, units map[string]int
+	// distinct has what is doubled if it is there twice: long units and lines, and the blocks of one owner. Two rows
+	// can well get the same value, and two sections the same short line.
+	distinct map[passage]int
+	text     *strings.Builder // the words of each block
+}
+
+type passage struct{ owner, words string }
 
 // checker compares merged texts with the three that they come from.
 type checker struct {
@@ -47,15 +54,16 @@ func (c *checker) checked(ctx context.Context, r Result) Result {
 }
 
 // faults returns a word for each reason why a text cannot be one side with the changes of the other. It
-//   - lacks a word that both sides have, unless their deletions add up to all its copies;
+//   - lacks a new word of that side, or one that both have, unless their deletions add up to all its copies;
+//   - has a unit within another one, with a word that only that side has deleted;
 //   - repeats several words that all three texts have once;
 //   - has a unit of the base more or less often than that side, beyond what the other has added or removed; or
-//   - has a new unit or line more than once, and more often than either side.
+//   - has a new passage more than once, and more often than either side.
 func (c *checker) faults(text string, from side) (words []string) {
 	got, old, own, other := c.count(text), c.in[base], c.in[from], c.in[from.other()]
 	var doubled []string
 	for word, n := range own.words {
-		if got.words[word] == 0 && other.words[word] > 0 && n+other.words[word] > old.words[word] {
+		if got.words[word] == 0 && (old.words[word] == 0 || other.words[word] > max(0, old.words[word]-n)) {
 			words = append(words, word)
 		}
 		if got.words[word] > 1 && n == 1 && other.words[word] == 1 && old.words[word] == 1 {
@@ -65,20 +73,19 @@ func (c *checker) faults(text string, from side) (words []string) {
 	if len(doubled) > maxDoubled {
 		words = append(words, doubled...)
 	}
+	isBack := func(word string) bool {
+		return got.words[word] > 0 && own.words[word] == 0 && other.words[word] <= old.words[word]
+	}
 	for unit, n := range old.units {
-		change, allowed := got.units[unit]-own.units[unit], other.units[unit]-n
-		if change < min(0, allowed) || change > max(0, allowed) {
+		more, allowed := got.units[unit]-own.units[unit], other.units[unit]-n
+		mayBeBack := own.units[unit] == 0 && slices.ContainsFunc(strings.Fields(unit), isBack)
+		if mayBeBack && strings.Contains(got.text.String(), unit) || more < min(0, allowed) || more > max(0, allowed) {
 			words = append(words, c.rarestOf(unit))
 		}
 	}
-	for unit, n := range got.units {
-		if old.units[unit] == 0 && n > max(1, own.units[unit], other.units[unit]) {
-			words = append(words, c.rarestOf(unit))
-		}
-	}
-	for line, n := range got.lines {
-		if old.lines[line] == 0 && n > max(1, own.lines[line], other.lines[line]) {
-			words = append(words, c.rarestOf(line))
+	for p, n := range got.distinct {
+		if old.distinct[p] == 0 && n > max(1, own.distinct[p], other.distinct[p]) {
+			words = append(words, c.rarestOf(p.words))
 		}
 	}
 	return words
@@ -93,9 +100,9 @@ func (c *checker) count(text string) tally {
 	like := c.in[base]
 	t := tally{
 		make(map[string]int, len(like.words)), make(map[string]int, len(like.units)),
-		make(map[string]int, len(like.lines)),
+		make(map[passage]int, len(like.distinct)), &strings.Builder{},
 	}
-	add := func(b block) {
+	add := func(b block, owner string) {
 		has, known := c.blocks[b]
 		if !known {
 			has = b.contents()
@@ -103,17 +110,21 @@ func (c *checker) count(text string) tally {
 		}
 		addTo(t.words, has.words)
 		addTo(t.units, has.units)
-		addTo(t.lines, has.lines)
+		addTo(t.distinct, has.long)
+		if has.whole != "" {
+			t.distinct[passage{owner[:min(len(owner), maxUnit)], has.whole}]++
+			t.text.WriteString(has.whole + "\n")
+		}
 	}
 	front := frontmatter.Find(text)
-	add(block{kindLine, front.Text})
+	add(block{kindLine, front.Text}, "")
 	for _, n := range parseBlocks(text[len(front.Text):], nil).all() {
-		add(block{n.kind, n.text})
+		add(block{n.kind, n.text}, n.owner().text)
 	}
 	return t
 }
 
-func addTo(counts map[string]int, keys []string) {
+func addTo[K comparable](counts map[K]int, keys []K) {
 	for _, key := range keys {
 		counts[key]++
 	}
@@ -125,20 +136,31 @@ type block struct {
 }
 
 // contents are what a tally counts of one block.
-type contents struct{ words, units, lines []string }
+type contents struct {
+	words, units []string
+	long         []passage
+	whole        string
+}
 
 func (b block) contents() (c contents) {
+	// The owners of long passages only keep their kinds apart.
+	addLong := func(kind string, words []string) {
+		if len(words) >= minLong {
+			c.long = append(c.long, passage{kind, strings.Join(words, " ")})
+		}
+	}
 	for line := range strings.Lines(b.text) {
 		words := plainWords(line)
-		if c.words = append(c.words, words...); len(words) >= minLine {
-			c.lines = append(c.lines, strings.Join(words, " "))
-		}
+		c.words = append(c.words, words...)
+		addLong("\nline", words)
 	}
 	for _, unit := range b.units() {
 		if words := plainWords(unit); len(words) > 0 {
 			c.units = append(c.units, strings.Join(words, " "))
+			addLong("\nunit", words)
 		}
 	}
+	c.whole = strings.Join(c.words, " ")
 	return c
 }
 

@@ -70,6 +70,68 @@ func TestTheSuggestionOfAFailedMergeKeepsTheSavedChangesThatHadNoPartInIt(t *tes
 	}
 }
 
+func TestTheSuggestionOfAFailedMergeKeepsTheSavedLinesBesideTheFault(t *testing.T) {
+	t.Parallel()
+	const call = "\n- Call the bank about the new loan"
+	r := mustMerge("- Rent 500\n- Food 200", "- Rent 500"+call+"\n- Food 200", "- Rent 600\n- Food 250"+call)
+	if got := accepted(t, r); got != "- Rent 600"+call+"\n- Food 250" {
+		t.Errorf("accepting gives %q", got)
+	}
+}
+
+func TestTheSuggestionOfAFailedMergeKeepsTheSavedSentencesBesideTheFault(t *testing.T) {
+	t.Parallel()
+	const call, todo, done = " Call the bank today.", "Order chairs.", "\n\nPaid the rent."
+	r := mustMerge(todo+call+done+"\n\nWe have ten. The room is big.",
+		todo+done+"\n\nWe have ten. The room is cold."+call,
+		todo+done+call+"\n\nWe have nine. The room is big.")
+	if got := accepted(t, r); !strings.Contains(got, "We have nine. The room is cold.") || strings.Count(got, call) != 1 {
+		t.Errorf("accepting gives %q", got)
+	}
+}
+
+func TestAJoinAgainstAChangeOfItsSecondHalfLeavesOneVersionAndSuggestsTheOther(t *testing.T) {
+	t.Parallel()
+	const apart, joined = "We hire Tom. We fire Max. Bye.", "We hire Tom and we fire Max. Bye."
+	for _, c := range [][3]string{
+		{apart, joined, "We hire Tom. Bye."},
+		{apart, joined, "We hire Tom. We fire Joe. Bye."},
+		{"- milk\n- eggs\n- bread", "- milk and eggs\n- bread", "- milk\n- bread"},
+	} {
+		for _, sides := range [][2]string{{c[1], c[2]}, {c[2], c[1]}} {
+			if r := mustMerge(c[0], sides[0], sides[1]); r.Text != sides[1] || accepted(t, r) != sides[0] {
+				t.Errorf("%q into %q gives %q", sides[0], sides[1], shown(t, r))
+			}
+		}
+	}
+}
+
+func TestAFailedMergeSuggestsEveryNewWord(t *testing.T) {
+	t.Parallel()
+	const quote, item, rest = "> Quote one.\n", "- Item two.\n", "Text three.\n  - Sub four."
+	r := mustMerge(quote+item+rest, quote+item+"> My new words.\n"+rest, item+quote+rest)
+	if got := accepted(t, r); !strings.Contains(got, "My new words.") {
+		t.Errorf("accepting gives %q", got)
+	}
+}
+
+func TestTheSameShortTextInTwoPlacesIsNotDoubled(t *testing.T) {
+	t.Parallel()
+	const head = "| Task | State |\n| - | - |\n"
+	requireMerges(t, []example{
+		{
+			"in two rows",
+			head + "| Logo | open |\n| Site | open |", head + "| Logo | done |\n| Site | open |",
+			head + "| Logo | open |\n| Site | done |", head + "| Logo | done |\n| Site | done |",
+		},
+		{
+			"below two headings",
+			"# Ann\n\n# Ben", "# Ann\n\n- No blockers\n\n# Ben", "# Ann\n\n# Ben\n\n- No blockers",
+			"# Ann\n\n- No blockers\n\n# Ben\n\n- No blockers",
+		},
+	})
+}
+
 func TestADeletionThatDoesNotMergeIsAConflict(t *testing.T) {
 	t.Parallel()
 	requireMerges(t, []example{{

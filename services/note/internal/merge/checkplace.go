@@ -39,13 +39,13 @@ func hasPlaceOf(n *node, sides ...*node) bool {
 	return slices.ContainsFunc(sides, sameHeading) && slices.ContainsFunc(sides, sameColumns)
 }
 
-// withoutStrays returns a text in which they are at the end of the blocks below their saved heading, if it is there.
-func withoutStrays(text string, from texts) string {
+// movedBack returns a text whose strays are at the end of the blocks below their saved heading, if it is there.
+func movedBack(text string, found []*node) string {
 	front := frontmatter.Find(text).Text
 	body := text[len(front):]
 	var edits []splice
 	ends := map[*node]int{}
-	for _, n := range strays(text, from) {
+	for _, n := range found {
 		home := headingOf(n.unit.in[base]).unit.in[saved]
 		if home == nil || n.kind == kindRow || n.kind == kindHeading || n.owner().kind == kindItem {
 			continue

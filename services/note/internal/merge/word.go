@@ -71,9 +71,7 @@ func plainWords(text string) []string {
 
 func countWords(all []string) map[string]int {
 	counts := map[string]int{}
-	for _, word := range all {
-		counts[word]++
-	}
+	addTo(counts, all)
 	return counts
 }
 
