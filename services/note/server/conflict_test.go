@@ -1,7 +1,9 @@
 package server_test
 
 import (
+	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -92,6 +94,38 @@ func TestAMergeThatContinuesAnotherLeavesARejectedConflictAlone(t *testing.T) {
 	got := ann.merges(n.Id, goesOn(late, typed, typed+"0")).Conflicts
 	if len(got) != 1 || got[0].ThreadId != first[1].ThreadId || got[0].Late != "250" || len(ann.threadIDs(n)) != 2 {
 		t.Errorf("first %+v, then %+v", first, got)
+	}
+}
+
+func TestAMergeThatContinuesAnotherHasOneConflictAlsoIfItsSavedWordsAreGone(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Plan", "We ship Monday\n\nBye")
+	ann.retypes(n.Id, "Monday", "Friday")
+	const typed, next = "We ship Tuesday i\n\nBye\n\nPS one", "We ship Tuesday if te\n\nBye\n\nPS one"
+	late := lateChange(n, typed)
+	id := ann.merges(n.Id, late).Conflicts[0].ThreadId
+	ann.changes(ann.reads(n.Id), map[string]any{"body": "We ship Friday\n\nBye"})
+	got := ann.merges(n.Id, goesOn(late, typed, next)).Conflicts
+	if len(got) != 1 || got[0].ThreadId != id || got[0].Late != "Tuesday if te" || len(ann.threadIDs(n)) != 1 {
+		t.Errorf("the conflicts are %+v", got)
+	}
+}
+
+func TestAMergeThatFailsItsCheckDoesNotSuggestAgainWhatWasRejected(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	const layout, town = "Rent: %d\n\nStay.\n\nFood: %d\n\nMorning.%s\n\nEvening.%s", " Go to the old town today."
+	n := ann.writes("Costs", fmt.Sprintf(layout, 100, 200, "", ""))
+	ann.changes(n, map[string]any{"body": fmt.Sprintf(layout, 120, 220, "", town)})
+	typed := fmt.Sprintf(layout, 150, 25, "", "")
+	late := lateChange(n, typed)
+	rent := ann.merges(n.Id, late).Conflicts[0].ThreadId
+	ann.do("PATCH", threads(n.Id)+"/"+rent, map[string]any{"resolved": true}).Want(http.StatusOK)
+	got := ann.merges(n.Id, goesOn(late, typed, fmt.Sprintf(layout, 150, 250, town, ""))).Conflicts
+	isRentAgain := func(c noterest.Conflict) bool { return c.Late == "150" && c.ThreadId != rent }
+	if len(got) == 0 || slices.ContainsFunc(got, isRentAgain) {
+		t.Errorf("the conflicts are %+v", got)
 	}
 }
 

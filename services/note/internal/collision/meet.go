@@ -61,7 +61,8 @@ func areApart(text []uint16, a, b place) bool {
 	}
 	slice := func(from, to int) string { return string(utf16.Decode(text[from:to])) }
 	first, between, second := slice(a.from, a.to), slice(a.to, b.from), slice(b.from, b.to)
-	if strings.Trim(between, " ") == "" && joinsDigits(strings.TrimRight(first, " "), strings.TrimLeft(second, " ")) {
+	isInNumber := strings.Trim(between, " \u00a0\u202f0123456789") == ""
+	if isInNumber && joinsDigits(strings.TrimRight(first, " "), strings.TrimLeft(second, " ")) {
 		return false
 	}
 	if strings.ContainsFunc(between, endsWord) || strings.ContainsFunc(between, mayBeWord) {

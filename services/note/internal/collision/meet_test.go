@@ -29,6 +29,7 @@ func TestTwoEditsMeetInOneWordOrNumberOrAtDeletedWords(t *testing.T) {
 		{"It is [>120]", "It is [>150]", true},
 		{"It is[> 120]", "It is[> 150]", true},
 		{"[>1]0.0 EUR", "0.0[>5] EUR", true},
+		{"It is [>1]0 000", "It is 0 000[>5]", true},
 		{"We [hire Tom >]now", "We hire[> only] Tom now", true},
 		{"We hire [Tom>Max]", "We hire Tom[> Lee]", true},
 		{"We hire [Tom>Max]", "We hire [>only ]Tom", true},

@@ -17,36 +17,41 @@ func (s span) touches(c merge.Conflict) bool { return s.from <= c.To && c.From <
 // extended returns a merge whose conflicts replace the earlier ones. whole is the merge of all edits, also the saved
 // ones, into its text, and by is its change of the note.
 //
-// That needs a whole merge which leaves the text as it is, and has a conflict at each new and earlier one.
-// Otherwise the new ones are added to the earlier ones, and no words are lost.
+// That needs a whole merge which leaves the text as it is, and has a conflict at each new and earlier one, and no
+// further part. Otherwise it returns superseding.
 func extended(m thread.Merge, whole merge.Result, by edit.Change, newID func(int) thread.ID) thread.Merge {
 	if whole.Text != m.Text {
-		return m
+		return superseding(m, by)
 	}
 	// By First. The other conflicts were resolved, or are about words that were saved and then changed by others.
-	isOpen := map[int]bool{}
+	isOpen, isTouched := map[int]bool{}, map[int]bool{}
 	opens := func(s span) (found bool) {
-		for _, c := range whole.Conflicts {
+		for i, c := range whole.Conflicts {
 			if s.touches(c) {
-				isOpen[c.First], found = true, true
+				isOpen[c.First], isTouched[i], found = true, true, true
 			}
 		}
 		return found
 	}
 	for _, p := range m.Proposals {
 		if !opens(span{p.From, p.To}) {
-			return m
+			return superseding(m, by)
 		}
 	}
 	ids := map[int]thread.ID{}
 	for _, t := range m.Earlier {
 		s := span{by.MapPos(t.Anchor.From, -1), by.MapPos(t.Anchor.To, 1)}
 		if !opens(s) {
-			return m
+			return superseding(m, by)
 		}
 		i := slices.IndexFunc(whole.Conflicts, s.touches)
 		if ids[i] == "" {
 			ids[i] = t.ID
+		}
+	}
+	for i, c := range whole.Conflicts {
+		if isOpen[c.First] && !isTouched[i] { // somebody may have rejected it
+			return superseding(m, by)
 		}
 	}
 	all := thread.Proposals(whole.Conflicts, func(i int) thread.ID { return cmp.Or(ids[i], newID(i)) })
@@ -54,6 +59,21 @@ func extended(m thread.Merge, whole merge.Result, by edit.Change, newID func(int
 	for i, c := range whole.Conflicts {
 		if isOpen[c.First] {
 			m.Proposals = append(m.Proposals, all[i])
+		}
+	}
+	return m
+}
+
+// superseding lets each new conflict take the place of an earlier one within its words. The others are added to the
+// earlier ones, so that no words are lost. So are those in parts or of several sentences.
+func superseding(m thread.Merge, by edit.Change) thread.Merge {
+	for _, t := range m.Earlier {
+		from, to := by.MapPos(t.Anchor.From, -1), by.MapPos(t.Anchor.To, 1)
+		at := slices.IndexFunc(m.Proposals, func(p thread.Proposal) bool {
+			return p.Links.Next == "" && p.From <= from && to <= p.To
+		})
+		if at >= 0 && t.Suggestion.Next == "" && len(merge.Sentences(t.Suggestion.Replacement)) <= 1 {
+			m.Proposals[at].ID = t.ID
 		}
 	}
 	return m

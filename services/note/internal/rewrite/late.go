@@ -85,6 +85,7 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		}
 		for _, p := range next.Proposals {
 			saved, _ := edit.Slice(next.Text, p.From, p.To) // the merge has found them there
+			m.Conflicts = slices.DeleteFunc(m.Conflicts, func(c Conflict) bool { return c.Thread == p.ID })
 			m.Conflicts = append(m.Conflicts, Conflict{p.ID, saved, p.Replacement})
 		}
 		a.Also, err = thread.Threads{DB: s.DB}.SaveConflicts(tx, actor, n, next)

@@ -10,10 +10,11 @@ import (
 
 var (
 	finalStop = regexp.MustCompile(`[.!?…。！？؟।][\pP~]*$`)
+	wideStop  = regexp.MustCompile(`[。！？]\pP*$`) // has its space in it
 	taskStart = regexp.MustCompile(`^\[.\] `)
 	// notPlain matches a paragraph whose sentences cannot be repeated: those of a hidden comment could leave it, and
-	// those of a footnote, a formula or a longer quote have marks between them.
-	notPlain = regexp.MustCompile(`<!--|-->|%%|^\[\^|\$\$|\n\s*>`)
+	// those of a footnote, a formula, a longer quote or a table have marks between them.
+	notPlain = regexp.MustCompile(`<!--|-->|%%|^\[\^|\$\$|\n\s*>|(?m:^[ :|-]*(?:-[ :]*\||\|[ :]*-))`)
 )
 
 // lateSentences returns the whole sentences that a conflict has for [from:to] of a text. It returns none outside of
@@ -53,7 +54,11 @@ func keepingBoth(text string, from, to int, sentences string) (_ edit.Replacemen
 	isLast, isTask := end == p.block.To, taskStart.MatchString(sentences)
 	switch {
 	case !isTask && finalStop.MatchString(text[p.start:end]) && (isLast || finalStop.MatchString(sentences)):
-		gap = " "
+		if !wideStop.MatchString(text[p.start:end]) {
+			gap = " "
+		}
+	case p.block.BeginsItem && p.block.HasMore: // behind it, the new item would take what is below
+		end, sentences = p.block.From, sentences+"\n"+p.block.Marker
 	case p.block.BeginsItem:
 		end, gap = p.block.To, "\n"+p.block.Marker
 	case !isLast && text[end] == '\n':
