@@ -85,7 +85,8 @@ func TestTheSuggestionOfAFailedMergeKeepsTheSavedSentencesBesideTheFault(t *test
 	r := mustMerge(todo+call+done+"\n\nWe have ten. The room is big.",
 		todo+done+"\n\nWe have ten. The room is cold."+call,
 		todo+done+call+"\n\nWe have nine. The room is big.")
-	if got := accepted(t, r); !strings.Contains(got, "We have nine. The room is cold.") || strings.Count(got, call) != 1 {
+	got := accepted(t, r)
+	if !strings.Contains(got, "We have nine. The room is cold.") || strings.Count(got, call) != 1 {
 		t.Errorf("accepting gives %q", got)
 	}
 }
@@ -232,7 +233,7 @@ func TestNoWordThatBothSidesHaveKeptLeavesTheNoteAlsoAfterAccepting(t *testing.T
 		r := mustMerge(baseText, lateText, savedText)
 		all := accepted(t, r)
 		for _, kept := range word.FindAllString(savedText, -1) {
-			if strings.Contains(lateText, kept) && !(strings.Contains(r.Text, kept) && strings.Contains(all, kept)) {
+			if strings.Contains(lateText, kept) && (!strings.Contains(r.Text, kept) || !strings.Contains(all, kept)) {
 				t.Fatalf("seed %d: %s is lost in %q, from the late text %q", seed, kept, shown(t, r), lateText)
 			}
 		}

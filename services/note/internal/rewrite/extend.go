@@ -24,11 +24,11 @@ func extended(m thread.Merge, whole merge.Result, by edit.Change, newID func(int
 		return superseding(m, by)
 	}
 	// By First. The other conflicts were resolved, or are about words that were saved and then changed by others.
-	isOpen, isTouched := map[int]bool{}, map[int]bool{}
+	isOpen, isTouched := map[int]bool{}, map[merge.Conflict]bool{}
 	opens := func(s span) (found bool) {
-		for i, c := range whole.Conflicts {
+		for _, c := range whole.Conflicts {
 			if s.touches(c) {
-				isOpen[c.First], isTouched[i], found = true, true, true
+				isOpen[c.First], isTouched[c], found = true, true, true
 			}
 		}
 		return found
@@ -49,10 +49,9 @@ func extended(m thread.Merge, whole merge.Result, by edit.Change, newID func(int
 			ids[i] = t.ID
 		}
 	}
-	for i, c := range whole.Conflicts {
-		if isOpen[c.First] && !isTouched[i] { // somebody may have rejected it
-			return superseding(m, by)
-		}
+	isUntouched := func(c merge.Conflict) bool { return isOpen[c.First] && !isTouched[c] }
+	if slices.ContainsFunc(whole.Conflicts, isUntouched) { // somebody may have rejected it
+		return superseding(m, by)
 	}
 	all := thread.Proposals(whole.Conflicts, func(i int) thread.ID { return cmp.Or(ids[i], newID(i)) })
 	m.Proposals, m.Replaces = nil, true
