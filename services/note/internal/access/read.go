@@ -150,14 +150,12 @@ func (n Notes) IsPresent(ctx context.Context, in note.WorkspaceID, id note.ID) (
 
 // GrantingAbove returns the notes above one whose grants hold there, the nearest first.
 func (n Notes) GrantingAbove(ctx context.Context, in note.WorkspaceID, id note.ID) ([]string, error) {
-	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) (ids []string, err error) {
-		err = tx.Raw(`with above as (
-			select a.note_id, a.steps, p.restricted
-			from ancestors_of(?) a join places p on own(p.workspace_id) and p.note_id = a.note_id)
-		select note_id from above
-		where steps > 0 and steps <= all (select steps from above where restricted) order by steps`,
-			id).Scan(&ids).Error
-		return ids, err
+	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) ([]string, error) {
+		path, err := ReadPath(tx, id)
+		if err != nil || len(path) == 0 {
+			return nil, err
+		}
+		return IDs(path.Open()[1:]), nil
 	})
 }
 

@@ -20,7 +20,7 @@ func noteJSON(a *note.Access) noterest.Note {
 		Pinned: a.Marks.Pinned, Archived: a.Marks.Archived,
 		CreatedAt: a.CreatedAt, UpdatedAt: a.UpdatedAt, UpdatedBy: writer(a.UpdatedBy, a.UpdatedByName, a.UpdatedByAssistant), TrashedAt: when(a.TrashedAt),
 		ParentId: present(a.Parent), Restricted: a.Restricted, HasChildren: a.HasChildren, CreatedBy: who(a.CreatedBy, a.CreatedByName),
-		Draft: ifTrue(a.Draft),
+		Draft: unlessZero(a.Draft),
 	}
 }
 
@@ -142,12 +142,4 @@ func each[F, T any](from []F, to func(F) T) []T {
 		all[i] = to(f)
 	}
 	return all
-}
-
-// ifTrue returns nil for false, which leaves the field out.
-func ifTrue(is bool) *bool {
-	if !is {
-		return nil
-	}
-	return &is
 }

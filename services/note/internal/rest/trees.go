@@ -141,7 +141,9 @@ func (a *API) GetPublic(ctx context.Context, r noterest.GetPublicRequestObject) 
 		if err != nil {
 			return nil, err
 		}
-		response.Withheld = &noterest.Withheld{Section: withheld.Section, Rows: withheld.Rows, Draft: ifTrue(inDraft)}
+		response.Withheld = &noterest.Withheld{
+			Section: withheld.Section, Rows: withheld.Rows, Draft: unlessZero(inDraft),
+		}
 	}
 	return response, nil
 }

@@ -1,11 +1,17 @@
 package thread
 
 import (
+	"context"
 	"regexp"
+
+	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/merge"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/typing"
 )
 
 var (
@@ -16,6 +22,28 @@ var (
 	// those of a footnote, a formula, a longer quote or a table have marks between them.
 	notPlain = regexp.MustCompile(`<!--|-->|%%|^\[\^|\$\$|\n\s*>|(?m:^[ :|-]*(?:-[ :]*\||\|[ :]*-))`)
 )
+
+// KeepBoth adds the late sentences of a conflict behind the saved ones, also if these have changed since. The thread
+// becomes an accepted insertion. A second call changes nothing.
+func (s Threads) KeepBoth(ctx context.Context, actor note.Actor, id note.ID, thread ID) (Thread, error) {
+	return s.apply(ctx, actor, id, thread, func(tx *gorm.DB, n *note.Access, t *Thread) (*typing.Amendment, error) {
+		if !t.CanKeepBoth() {
+			return nil, errCannotKeepBoth()
+		}
+		text := edit.PlainBreaks(n.Body)
+		r, ok := keepingBoth(text, t.Anchor.From, t.Anchor.To, t.Suggestion.Conflict.Sentences)
+		if !ok {
+			return nil, errCannotKeepBoth()
+		}
+		t.Suggestion.Words, t.Suggestion.Replacement, t.Suggestion.Outdated = "", r.Text, false
+		t.Quote, t.Anchor = "", &Anchor{From: r.From, To: r.From + edit.Length(r.Text)}
+		return s.acceptAll(tx, actor.Workspace, n, []*Thread{t}, edit.Replacing(edit.Length(text), r))
+	})
+}
+
+func errCannotKeepBoth() error {
+	return errs.Conflict("cannot-keep-both", "Both sentences can be kept only for a conflict in prose.")
+}
 
 // lateSentences returns the whole sentences that a conflict has for [from:to] of a text. It returns none outside of
 // prose, or if the conflict only adds or only removes sentences.

@@ -2,20 +2,16 @@ package thread
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/api/edit"
-	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/typing"
 )
 
 // maxKeepBoth limits the conflicts of a merge that can keep both sentences, because each one parses the text.
@@ -195,26 +191,4 @@ func makeRoom(tx *gorm.DB, in note.WorkspaceID, n *note.Access) (all change.Disc
 		}
 		all.Messages = append(all.Messages, one.Messages...)
 	}
-}
-
-// KeepBoth adds the late sentences of a conflict behind the saved ones, also if these have changed since. The thread
-// becomes an accepted insertion. A second call changes nothing.
-func (s Threads) KeepBoth(ctx context.Context, actor note.Actor, id note.ID, thread ID) (Thread, error) {
-	return s.apply(ctx, actor, id, thread, func(tx *gorm.DB, n *note.Access, t *Thread) (*typing.Amendment, error) {
-		if !t.CanKeepBoth() {
-			return nil, errCannotKeepBoth()
-		}
-		text := edit.PlainBreaks(n.Body)
-		r, ok := keepingBoth(text, t.Anchor.From, t.Anchor.To, t.Suggestion.Conflict.Sentences)
-		if !ok {
-			return nil, errCannotKeepBoth()
-		}
-		t.Suggestion.Words, t.Suggestion.Replacement, t.Suggestion.Outdated = "", r.Text, false
-		t.Quote, t.Anchor = "", &Anchor{From: r.From, To: r.From + edit.Length(r.Text)}
-		return s.acceptAll(tx, actor.Workspace, n, []*Thread{t}, edit.Replacing(edit.Length(text), r))
-	})
-}
-
-func errCannotKeepBoth() error {
-	return errs.Conflict("cannot-keep-both", "Both sentences can be kept only for a conflict in prose.")
 }

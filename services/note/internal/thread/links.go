@@ -1,10 +1,6 @@
 package thread
 
-import (
-	"encoding/json"
-
-	"noteworks.dev/services/note/internal/merge"
-)
+import "noteworks.dev/services/note/internal/merge"
 
 // Links tie a suggestion to others from the same late change. The JSON is how they are stored.
 type Links struct {
@@ -22,9 +18,6 @@ type Move struct {
 	// To is the suggestion that puts the words in their other place. IsHalf means that the two belong together.
 	To     ID   `json:"to,omitempty"`
 	IsHalf bool `json:"isHalf,omitempty"`
-	// Quote and Kept stay for the replicas of 0.8.0.
-	Quote string          `json:"quote,omitempty"`
-	Kept  json.RawMessage `json:"kept,omitempty"`
 }
 
 // Proposals returns one for each conflict of a merge.
