@@ -148,7 +148,7 @@ linters:
             - { pkg: noteworks.dev/services/note, desc: "services share services/api/gen only" }
         # The kit knows no service.
         kit:
-          files: ["**/services/internal/**"]
+          files: ["**/services/internal/**", "**/services/telemetry/**"]
           deny:
             - { pkg: noteworks.dev/services/user, desc: "the kit knows no service" }
             - { pkg: noteworks.dev/services/note, desc: "the kit knows no service" }

@@ -23,7 +23,11 @@ CREATE TABLE public.places (
     parent_id uuid,
     "position" bigint DEFAULT '1000000000000000'::numeric NOT NULL,
     restricted boolean DEFAULT false NOT NULL,
-    draft boolean DEFAULT false NOT NULL
+    draft boolean DEFAULT false NOT NULL,
+    locked boolean DEFAULT false NOT NULL,
+    retired_at timestamp with time zone,
+    retired_by uuid,
+    replacement_id uuid
 );
 
 ALTER TABLE ONLY public.places FORCE ROW LEVEL SECURITY;
@@ -135,8 +139,8 @@ CREATE FUNCTION public.roles_in(note uuid, person uuid) RETURNS TABLE(principal_
             FROM public.principals_of(roles_in.person) principals_of(ids))::uuid[])) IS TRUE));
 END;
 
--- A note and the notes below it, as far as the person sees them and their parents.
-CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uuid, parent_id uuid, scope_id uuid, "position" bigint, restricted boolean, steps integer)
+-- The part of branch_of(top, person) that is at most depth steps below top.
+CREATE FUNCTION public.branch_down(top uuid, person uuid, depth integer) RETURNS TABLE(note_id uuid, parent_id uuid, scope_id uuid, "position" bigint, restricted boolean, steps integer)
     LANGUAGE sql STABLE
     BEGIN ATOMIC
  WITH RECURSIVE walked AS (
@@ -147,7 +151,7 @@ CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uu
              places.restricted,
              0 AS steps
             FROM public.places
-           WHERE (public.own(places.workspace_id) AND (places.note_id = branch_of.top))
+           WHERE (public.own(places.workspace_id) AND (places.note_id = branch_down.top))
          UNION ALL
           SELECT next.note_id,
              next.parent_id,
@@ -163,9 +167,9 @@ CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uu
                      p.restricted
                     FROM public.places p
                    WHERE (public.own(p.workspace_id) AND (p.parent_id = walked_1.note_id) AND ((p.scope_id = walked_1.scope_id) OR (( SELECT max(roles_in.role) AS max
-                            FROM public.roles_in(p.note_id, branch_of.person) roles_in(principal_id, role)) > 0)))
+                            FROM public.roles_in(p.note_id, branch_down.person) roles_in(principal_id, role)) > 0)))
                   OFFSET 0) next
-           WHERE (walked_1.steps < 32)
+           WHERE (walked_1.steps < branch_down.depth)
          )
   SELECT walked.note_id,
      walked.parent_id,
@@ -174,6 +178,19 @@ CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uu
      walked.restricted,
      walked.steps
     FROM walked;
+END;
+
+-- A note and the notes below it, as far as the person sees them and their parents.
+CREATE FUNCTION public.branch_of(top uuid, person uuid) RETURNS TABLE(note_id uuid, parent_id uuid, scope_id uuid, "position" bigint, restricted boolean, steps integer)
+    LANGUAGE sql STABLE
+    BEGIN ATOMIC
+ SELECT branch_down.note_id,
+     branch_down.parent_id,
+     branch_down.scope_id,
+     branch_down."position",
+     branch_down.restricted,
+     branch_down.steps
+    FROM public.branch_down(branch_of.top, branch_of.person, 32) branch_down(note_id, parent_id, scope_id, "position", restricted, steps);
 END;
 
 -- Whether a tag is the selected one, or a subtag of it. A space may stand before the slash.
@@ -268,6 +285,20 @@ ALTER TABLE ONLY public.notes ALTER COLUMN body SET COMPRESSION lz4;
 
 ALTER TABLE ONLY public.notes FORCE ROW LEVEL SECURITY;
 
+CREATE TABLE public.verifications (
+    workspace_id uuid NOT NULL,
+    note_id uuid NOT NULL,
+    version integer NOT NULL,
+    verified_by uuid NOT NULL,
+    verified_at timestamp with time zone NOT NULL,
+    months smallint NOT NULL,
+    due_at timestamp with time zone,
+    reviewer_id uuid NOT NULL,
+    reminded boolean NOT NULL
+);
+
+ALTER TABLE ONLY public.verifications FORCE ROW LEVEL SECURITY;
+
 -- Notes among which all selected ones are, from one source. In the range of subtags, "0" follows "/" and " ".
 CREATE FUNCTION public.candidates_of(source text, person uuid, selection jsonb) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
@@ -283,6 +314,14 @@ CREATE FUNCTION public.candidates_of(source text, person uuid, selection jsonb) 
   SELECT archived_by.id
     FROM public.archived_by(candidates_of.person) archived_by(id)
    WHERE (candidates_of.source = 'archived'::text)
+ UNION ALL
+  SELECT verifications.note_id
+    FROM public.verifications
+   WHERE (public.own(verifications.workspace_id) AND (candidates_of.source = 'verified'::text))
+ UNION ALL
+  SELECT (named.value)::uuid AS named
+    FROM jsonb_array_elements_text((candidates_of.selection -> 'ids'::text)) named(value)
+   WHERE (candidates_of.source = 'ids'::text)
  UNION ALL
   SELECT selected_siblings.selected_siblings
     FROM public.selected_siblings(candidates_of.person, candidates_of.selection) selected_siblings(selected_siblings)
@@ -303,6 +342,26 @@ CREATE FUNCTION public.candidates_of(source text, person uuid, selection jsonb) 
   SELECT note_tags.note_id
     FROM public.note_tags
    WHERE (public.own(note_tags.workspace_id) AND (candidates_of.source = 'subtags'::text) AND public.fits_tag(note_tags.tag_key, candidates_of.selection) AND (note_tags.tag_key ~>=~ (candidates_of.selection ->> 'tag'::text)) AND (note_tags.tag_key ~<~ ((candidates_of.selection ->> 'tag'::text) || '0'::text)));
+END;
+
+CREATE TABLE public.file_texts (
+    workspace_id uuid NOT NULL,
+    hash bytea NOT NULL,
+    outcome text NOT NULL,
+    languages text NOT NULL,
+    terms tsvector NOT NULL
+);
+
+ALTER TABLE ONLY public.file_texts FORCE ROW LEVEL SECURITY;
+
+CREATE FUNCTION public.file_text_matches(query tsquery) RETURNS TABLE(hash bytea)
+    LANGUAGE sql STABLE SECURITY DEFINER
+    SET search_path TO 'public', 'pg_temp'
+    SET enable_seqscan TO 'off'
+    BEGIN ATOMIC
+ SELECT t.hash
+    FROM public.file_texts t
+   WHERE ((ARRAY[t.workspace_id] @> ARRAY[(NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid]) AND (public.own(t.workspace_id) IS TRUE) AND (t.terms @@ ( SELECT file_text_matches.query AS query)));
 END;
 
 -- find_file_uses finds them in notes of earlier releases, here and when their archives are restored. It asks
@@ -519,6 +578,50 @@ CREATE FUNCTION public.is_in_inbox(note uuid, changes jsonb, person uuid) RETURN
          END AS "case";
 END;
 
+-- The nearest retired one of a note and those above it, up to a restricted one. 32 is note.MaxDepth.
+CREATE FUNCTION public.retirement_of(note uuid) RETURNS TABLE(note_id uuid, retired_at timestamp with time zone, retired_by uuid, replacement_id uuid)
+    LANGUAGE sql STABLE
+    BEGIN ATOMIC
+ WITH RECURSIVE walked AS (
+          SELECT p.note_id,
+             p.parent_id,
+             p.restricted,
+             p.retired_at,
+             p.retired_by,
+             p.replacement_id,
+             0 AS steps
+            FROM public.places p
+           WHERE (public.own(p.workspace_id) AND (p.note_id = retirement_of.note) AND (EXISTS ( SELECT
+                    FROM public.places some_place
+                   WHERE (public.own(some_place.workspace_id) AND (some_place.retired_at IS NOT NULL)))))
+         UNION ALL
+          SELECT next.note_id,
+             next.parent_id,
+             next.restricted,
+             next.retired_at,
+             next.retired_by,
+             next.replacement_id,
+             (walked.steps + 1)
+            FROM walked,
+             LATERAL ( SELECT p.note_id,
+                     p.parent_id,
+                     p.restricted,
+                     p.retired_at,
+                     p.retired_by,
+                     p.replacement_id
+                    FROM public.places p
+                   WHERE (public.own(p.workspace_id) AND (p.note_id = walked.parent_id))
+                  OFFSET 0) next
+           WHERE ((walked.retired_at IS NULL) AND (NOT walked.restricted) AND (walked.steps < 32))
+         )
+  SELECT w.note_id,
+     w.retired_at,
+     w.retired_by,
+     w.replacement_id
+    FROM walked w
+   WHERE (w.retired_at IS NOT NULL);
+END;
+
 -- Whether a note is outside the trash, and neither a template nor below one.
 CREATE FUNCTION public.is_in_use(note uuid) RETURNS TABLE(is_so boolean)
     LANGUAGE sql STABLE
@@ -529,7 +632,8 @@ CREATE FUNCTION public.is_in_use(note uuid) RETURNS TABLE(is_so boolean)
             FROM public.ancestors_of(is_in_use.note) above(note_id, steps)
            WHERE ( SELECT true
                     FROM public.note_tags tag
-                   WHERE (public.own(tag.workspace_id) AND (tag.note_id = above.note_id) AND (tag.tag_key = 'template'::text)))))));
+                   WHERE (public.own(tag.workspace_id) AND (tag.note_id = above.note_id) AND (tag.tag_key = 'template'::text)))))) AND (NOT (EXISTS ( SELECT
+            FROM public.retirement_of(is_in_use.note) retirement_of(note_id, retired_at, retired_by, replacement_id)))));
 END;
 
 CREATE FUNCTION public.is_private(note uuid, person uuid) RETURNS TABLE(is_so boolean)
@@ -537,6 +641,23 @@ CREATE FUNCTION public.is_private(note uuid, person uuid) RETURNS TABLE(is_so bo
     BEGIN ATOMIC
  SELECT COALESCE(bool_and((holders_of.principal_id = is_private.person)), false) AS "coalesce"
     FROM public.holders_of(is_private.note) holders_of(principal_id, is_group);
+END;
+
+-- What filters compare: overdue, changed or verified. Other notes have no row.
+CREATE FUNCTION public.verification_state(note uuid, now timestamp with time zone) RETURNS TABLE(state text)
+    LANGUAGE sql STABLE
+    BEGIN ATOMIC
+ SELECT
+         CASE
+             WHEN (v.due_at <= verification_state.now) THEN 'overdue'::text
+             WHEN (v.version <> ( SELECT n.version
+                FROM public.notes n
+               WHERE (public.own(n.workspace_id) AND (n.id = verification_state.note)))) THEN 'changed'::text
+             ELSE 'verified'::text
+         END AS "case"
+    FROM public.verifications v
+   WHERE (public.own(v.workspace_id) AND (v.note_id = verification_state.note) AND (NOT (EXISTS ( SELECT
+            FROM public.retirement_of(v.note_id) retirement_of(note_id, retired_at, retired_by, replacement_id)))));
 END;
 
 -- Whether a note passes the filters of a selection, except those of the trash, the time and the access.
@@ -563,6 +684,9 @@ CREATE FUNCTION public.is_selected(note uuid, owner uuid, author uuid, person uu
                 FROM public.holders_of(is_selected.note) holders_of(principal_id, is_group)
                WHERE holders_of.is_group
               LIMIT 1), false) <> ((selection -> 'forGroup'::text))::boolean)) THEN false
+             WHEN (NOT ((selection -> 'ids'::text) ? (note)::text)) THEN false
+             WHEN ((selection ? 'verification'::text) AND ((selection ->> 'verification'::text) IS DISTINCT FROM ( SELECT verification_state.state
+                FROM public.verification_state(is_selected.note, ((is_selected.selection ->> 'now'::text))::timestamp with time zone) verification_state(state)))) THEN false
              ELSE true
          END AS "case";
 END;
@@ -592,17 +716,6 @@ CREATE FUNCTION public.lists_tasks_of(note uuid, person uuid, selection jsonb) R
                 FROM public.is_in_use(lists_tasks_of.note) is_in_use(is_so))
          END AS is_so;
 END;
-
--- During an upgrade, replicas of 0.4.0 consume some events and write documents by their own rules.
--- This trigger marks those notes.
-CREATE FUNCTION public.mark_for_indexer() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-	insert into note_search_queue (workspace_id, note_id) values (new.workspace_id, new.note_id);
-	return null;
-end
-$$;
 
 -- note_room answers how many notes and bytes more the workspace takes, null for any number. Where notes are limited it takes the workspace's turn
 -- first, a lock that is held to the end of the transaction: two who ask do not get the same last place. Each of its statements sees what
@@ -1014,6 +1127,22 @@ begin
 end
 $$;
 
+-- Who reviews a note: the named person while they are active and can edit it, and otherwise the owner.
+CREATE FUNCTION public.reviewer_of(note uuid, named uuid) RETURNS TABLE(id uuid)
+    LANGUAGE sql STABLE
+    BEGIN ATOMIC
+ SELECT
+         CASE
+             WHEN (( SELECT (p.active AND (NOT p.deleted))
+                FROM public.people p
+               WHERE (public.own(p.workspace_id) AND (p.id = reviewer_of.named))) AND (( SELECT max(roles_in.role) AS max
+                FROM public.roles_in(reviewer_of.note, reviewer_of.named) roles_in(principal_id, role)) >= 3)) THEN named
+             ELSE ( SELECT n.owner_id
+                FROM public.notes n
+               WHERE (public.own(n.workspace_id) AND (n.id = reviewer_of.note)))
+         END AS owner_id;
+END;
+
 CREATE FUNCTION public.river_job_state_in_bitmask(bitmask bit, state public.river_job_state) RETURNS boolean
     LANGUAGE sql IMMUTABLE
     AS $$
@@ -1160,6 +1289,23 @@ CREATE FUNCTION public.task_at(note uuid, line_number integer, person uuid) RETU
   OFFSET 0;
 END;
 
+-- The verification of a note as the JSON of note.Verification. It rests while the note is retired.
+CREATE FUNCTION public.verification_of(note uuid) RETURNS TABLE(verification json)
+    LANGUAGE sql STABLE
+    BEGIN ATOMIC
+ SELECT json_build_object('version', v.version, 'at', v.verified_at, 'months', v.months, 'dueAt', v.due_at, 'by', v.verified_by, 'byName', ( SELECT p.name
+            FROM public.people p
+           WHERE (public.own(p.workspace_id) AND (p.id = v.verified_by))), 'reviewer', r.id, 'reviewerName', ( SELECT p.name
+            FROM public.people p
+           WHERE (public.own(p.workspace_id) AND (p.id = r.id)))) AS json_build_object
+    FROM public.verifications v,
+     LATERAL ( SELECT reviewer_of.id
+            FROM public.reviewer_of(v.note_id, v.reviewer_id) reviewer_of(id)
+          OFFSET 0) r
+   WHERE (public.own(v.workspace_id) AND (v.note_id = verification_of.note) AND (NOT (EXISTS ( SELECT
+            FROM public.retirement_of(v.note_id) retirement_of(note_id, retired_at, retired_by, replacement_id)))));
+END;
+
 CREATE TABLE public.access_requests (
     workspace_id uuid NOT NULL,
     note_id uuid NOT NULL,
@@ -1212,6 +1358,18 @@ CREATE TABLE public.file_objects (
 );
 
 ALTER TABLE ONLY public.file_objects FORCE ROW LEVEL SECURITY;
+
+CREATE TABLE public.file_parts (
+    workspace_id uuid NOT NULL,
+    hash bytea NOT NULL,
+    number integer NOT NULL,
+    page integer NOT NULL,
+    sheet text NOT NULL,
+    text text NOT NULL,
+    terms tsvector NOT NULL
+);
+
+ALTER TABLE ONLY public.file_parts FORCE ROW LEVEL SECURITY;
 
 CREATE TABLE public.file_pieces (
     workspace_id uuid NOT NULL,
@@ -1717,8 +1875,14 @@ ALTER TABLE ONLY public.deleted_notes
 ALTER TABLE ONLY public.file_objects
     ADD CONSTRAINT file_objects_pkey PRIMARY KEY (workspace_id, id);
 
+ALTER TABLE ONLY public.file_parts
+    ADD CONSTRAINT file_parts_pkey PRIMARY KEY (workspace_id, hash, number);
+
 ALTER TABLE ONLY public.file_pieces
     ADD CONSTRAINT file_pieces_pkey PRIMARY KEY (workspace_id, content_id, number);
+
+ALTER TABLE ONLY public.file_texts
+    ADD CONSTRAINT file_texts_pkey PRIMARY KEY (workspace_id, hash);
 
 ALTER TABLE ONLY public.file_uses
     ADD CONSTRAINT file_uses_pkey PRIMARY KEY (workspace_id, note_id, file_id);
@@ -1831,6 +1995,9 @@ ALTER TABLE ONLY public.tasks
 ALTER TABLE ONLY public.time_zones
     ADD CONSTRAINT time_zones_pkey PRIMARY KEY (workspace_id, person_id);
 
+ALTER TABLE ONLY public.verifications
+    ADD CONSTRAINT verifications_pkey PRIMARY KEY (workspace_id, note_id);
+
 ALTER TABLE ONLY public.webhook_deliveries
     ADD CONSTRAINT webhook_deliveries_pkey PRIMARY KEY (workspace_id, webhook_id, id);
 
@@ -1847,6 +2014,8 @@ CREATE UNIQUE INDEX file_objects_begun ON public.file_objects USING btree (works
 CREATE UNIQUE INDEX file_objects_used ON public.file_objects USING btree (workspace_id, content_id) WHERE (state = 'used'::text);
 
 CREATE INDEX file_objects_waiting ON public.file_objects USING btree (workspace_id) WHERE (state <> 'used'::text);
+
+CREATE INDEX file_texts_terms ON public.file_texts USING gin ((ARRAY[workspace_id]), terms) WITH (gin_pending_list_limit='512');
 
 CREATE INDEX file_uses_by_file ON public.file_uses USING btree (workspace_id, file_id) WHERE (file_id IS NOT NULL);
 
@@ -1936,6 +2105,8 @@ CREATE INDEX places_by_parent ON public.places USING btree (workspace_id, parent
 
 CREATE INDEX places_by_scope ON public.places USING btree (workspace_id, scope_id) INCLUDE (note_id) WHERE (scope_id IS NOT NULL);
 
+CREATE INDEX places_retired ON public.places USING btree (workspace_id) WHERE (retired_at IS NOT NULL);
+
 CREATE INDEX scope_roles_by_principal ON public.scope_roles USING btree (workspace_id, principal_id, scope_id) INCLUDE (role) WHERE (principal_id IS NOT NULL);
 
 CREATE INDEX scope_roles_shared ON public.scope_roles USING btree (workspace_id, principal_id, scope_id) WHERE (role < 4);
@@ -1947,6 +2118,8 @@ CREATE INDEX task_assignees_open ON public.task_assignees USING btree (due, work
 CREATE INDEX task_notes_truncated ON public.task_notes USING btree (workspace_id, note_id) WHERE truncated;
 
 CREATE INDEX tasks_by_date ON public.tasks USING btree (workspace_id, done, due, note_id, line) WHERE (due > '-infinity'::date);
+
+CREATE INDEX verifications_to_remind ON public.verifications USING btree (due_at) WHERE (NOT reminded);
 
 CREATE INDEX webhook_deliveries_changes ON public.webhook_deliveries USING btree (workspace_id, webhook_id, note_id, version) WHERE (event = 'note.changed'::text);
 
@@ -1968,8 +2141,6 @@ ALTER INDEX public.outbox_by_lane ATTACH PARTITION public.outbox_default_lane_id
 
 ALTER INDEX public.outbox_by_workspace ATTACH PARTITION public.outbox_default_workspace_id_id_idx;
 
-CREATE TRIGGER mark_for_indexer AFTER INSERT OR UPDATE ON public.note_search FOR EACH ROW WHEN (((new.version > 0) AND public.own(new.workspace_id) AND (current_setting('noteworks.indexer'::text, true) IS DISTINCT FROM 'on'::text))) EXECUTE FUNCTION public.mark_for_indexer();
-
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.access_requests FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
 
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.chores FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
@@ -1980,7 +2151,11 @@ CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.dele
 
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.file_objects FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
 
+CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.file_parts FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
+
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.file_pieces FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
+
+CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.file_texts FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
 
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.file_uses FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
 
@@ -2048,6 +2223,8 @@ CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.task
 
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.time_zones FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
 
+CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.verifications FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
+
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.webhook_deliveries FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
 
 CREATE TRIGGER refuse_if_frozen BEFORE INSERT OR DELETE OR UPDATE ON public.webhooks FOR EACH STATEMENT EXECUTE FUNCTION public.refuse_if_frozen();
@@ -2071,9 +2248,15 @@ ALTER TABLE public.deleted_notes ENABLE ROW LEVEL SECURITY;
 
 ALTER TABLE public.file_objects ENABLE ROW LEVEL SECURITY;
 
+ALTER TABLE public.file_parts ENABLE ROW LEVEL SECURITY;
+
 ALTER TABLE public.file_pieces ENABLE ROW LEVEL SECURITY;
 
+ALTER TABLE public.file_texts ENABLE ROW LEVEL SECURITY;
+
 ALTER TABLE public.file_uses ENABLE ROW LEVEL SECURITY;
+
+CREATE POLICY finds_ids ON public.file_texts FOR SELECT TO noteworks_owner USING (true);
 
 CREATE POLICY finds_ids ON public.note_search FOR SELECT TO noteworks_owner USING (true);
 
@@ -2147,7 +2330,11 @@ CREATE POLICY own_workspace ON public.deleted_notes USING ((workspace_id = (NULL
 
 CREATE POLICY own_workspace ON public.file_objects USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
 
+CREATE POLICY own_workspace ON public.file_parts USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
+
 CREATE POLICY own_workspace ON public.file_pieces USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
+
+CREATE POLICY own_workspace ON public.file_texts USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
 
 CREATE POLICY own_workspace ON public.file_uses USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
 
@@ -2217,6 +2404,8 @@ CREATE POLICY own_workspace ON public.tasks USING ((workspace_id = (NULLIF(curre
 
 CREATE POLICY own_workspace ON public.time_zones USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
 
+CREATE POLICY own_workspace ON public.verifications USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
+
 CREATE POLICY own_workspace ON public.webhook_deliveries USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
 
 CREATE POLICY own_workspace ON public.webhooks USING ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid)) WITH CHECK ((workspace_id = (NULLIF(current_setting('noteworks.workspace_id'::text, true), ''::text))::uuid));
@@ -2233,7 +2422,11 @@ CREATE POLICY owner_dumps ON public.deleted_notes FOR SELECT TO noteworks_owner 
 
 CREATE POLICY owner_dumps ON public.file_objects FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
 
+CREATE POLICY owner_dumps ON public.file_parts FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
+
 CREATE POLICY owner_dumps ON public.file_pieces FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
+
+CREATE POLICY owner_dumps ON public.file_texts FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
 
 CREATE POLICY owner_dumps ON public.file_uses FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
 
@@ -2313,6 +2506,8 @@ CREATE POLICY owner_dumps ON public.tasks FOR SELECT TO noteworks_owner USING ((
 
 CREATE POLICY owner_dumps ON public.time_zones FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
 
+CREATE POLICY owner_dumps ON public.verifications FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
+
 CREATE POLICY owner_dumps ON public.webhook_deliveries FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
 
 CREATE POLICY owner_dumps ON public.webhooks FOR SELECT TO noteworks_owner USING (((current_setting('search_path'::text) = ''::text) AND (current_setting('transaction_read_only'::text) = 'on'::text)));
@@ -2343,6 +2538,8 @@ CREATE POLICY sweep_finds ON public.notifications FOR SELECT USING ((current_set
 
 CREATE POLICY sweep_finds ON public.task_assignees FOR SELECT USING ((current_setting('noteworks.sweep'::text, true) = 'on'::text));
 
+CREATE POLICY sweep_finds ON public.verifications FOR SELECT USING ((current_setting('noteworks.sweep'::text, true) = 'on'::text));
+
 CREATE POLICY sweep_finds ON public.workspaces FOR SELECT USING ((current_setting('noteworks.sweep'::text, true) = 'on'::text));
 
 ALTER TABLE public.task_assignees ENABLE ROW LEVEL SECURITY;
@@ -2352,6 +2549,8 @@ ALTER TABLE public.task_notes ENABLE ROW LEVEL SECURITY;
 ALTER TABLE public.tasks ENABLE ROW LEVEL SECURITY;
 
 ALTER TABLE public.time_zones ENABLE ROW LEVEL SECURITY;
+
+ALTER TABLE public.verifications ENABLE ROW LEVEL SECURITY;
 
 ALTER TABLE public.webhook_deliveries ENABLE ROW LEVEL SECURITY;
 

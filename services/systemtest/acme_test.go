@@ -7,8 +7,11 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"net/http"
 	"net/http/httptest"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/letsencrypt/pebble/v2/ca"
 	"github.com/letsencrypt/pebble/v2/db"
@@ -84,6 +87,47 @@ func TestTheProgramGetsItsCertificateItself(t *testing.T) {
 			transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool()}
 			transport.TLSClientConfig.RootCAs.AddCert(root)
 			w.teamWorks(public, public, transport)
+		})
+	}
+}
+
+//nolint:paralleltest // it sets variables of the ACME service
+func TestAnotherServiceIssuesItsOwnCertificateAndTheOwnerHearsOfItsEnd(t *testing.T) {
+	port, data := servicetest.ReservePort(t), migratedDataDir(t)
+	public := fmt.Sprintf("https://notes.example.com:%d", port)
+	for _, name := range []string{"staging", "production"} {
+		t.Run(name, func(t *testing.T) {
+			service, root := issuer(t, port, nil)
+			var ahead atomic.Int64
+			w, _ := startServing(t, public, func(o *server.Options) {
+				o.Data, o.Port, o.ACME, o.ACMEClient = data, port, service.URL+wfe.DirectoryPath, service.Client()
+				o.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+			})
+			var served atomic.Pointer[x509.Certificate]
+			transport := client.Loopback()
+			transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool()}
+			transport.TLSClientConfig.RootCAs.AddCert(root)
+			transport.TLSClientConfig.VerifyConnection = func(c tls.ConnectionState) error {
+				served.Store(c.PeerCertificates[0])
+				return nil
+			}
+			notice := func() (end *time.Time) {
+				ann := client.New(public, transport)
+				email, secret := w.stack.Owner("default")
+				w.must(ann.Login(w.ctx(), email, secret))
+				var workspace struct{ CertificateExpiresAt *time.Time }
+				_, err := ann.Do(w.ctx(), http.MethodGet, "/api/v1/workspace", nil, nil, &workspace)
+				w.must(err)
+				return workspace.CertificateExpiresAt
+			}
+			if end := notice(); end != nil {
+				t.Errorf("the owner is warned of a new certificate: %v", end)
+			}
+			leaf := served.Load()
+			ahead.Store(int64(leaf.NotAfter.Sub(leaf.NotBefore) / 5 * 4))
+			if end := notice(); end == nil || !end.Equal(leaf.NotAfter) {
+				t.Errorf("with a fifth of its lifetime left, the owner hears %v, want %v", end, leaf.NotAfter)
+			}
 		})
 	}
 }

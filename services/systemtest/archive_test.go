@@ -74,6 +74,9 @@ func live(w *world) *lived {
 		w.tell(l.bob, http.MethodPost, noteAt(page, "/move"), map[string]any{"parentId": chapter, "after": nil})
 	}
 	w.tell(l.bob, http.MethodPut, noteAt(chapter, "/restricted"), nil)
+	w.tell(l.bob, http.MethodPut, noteAt(chapter, "/retirement"), args{"replacementId": l.plan.ID})
+	w.tell(l.bob, http.MethodPut, at+"/verification", args{"months": 12, "reviewerId": l.ann.User().ID})
+	w.tell(l.bob, http.MethodPut, at+"/lock", nil)
 	secret, err := l.ann.Create(w.ctx(), "Secret", "for me")
 	w.must(err)
 	_, err = dora.Do(w.ctx(), http.MethodPost, "/api/v1/notes/"+secret.ID+"/access-requests", nil, nil, nil)

@@ -16,8 +16,8 @@ import (
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/trace"
 )
@@ -226,6 +226,7 @@ func (s *eventStory) changesANote() {
 	c = s.sends(http.MethodPost, noteAt(id, "/move"), fields{"parentId": top})
 	s.expect(c, "note.v1.NoteMoved", byNote, byGateway)
 	s.expect(s.sends(http.MethodPut, noteAt(id, "/restricted"), nil), "note.v1.NoteRestricted", byGateway)
+	s.expect(s.sends(http.MethodPut, noteAt(id, "/lock"), nil), "note.v1.NoteStatusChanged", byGateway)
 	s.expect(s.sends(http.MethodDelete, noteAt(id), nil), "note.v1.NoteTrashed", byNote, byGateway)
 	s.expect(s.sends(http.MethodPost, noteAt(id, "/restore"), nil), "note.v1.NoteRestored", byGateway)
 	s.sends(http.MethodDelete, noteAt(id), nil)

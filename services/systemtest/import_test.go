@@ -48,7 +48,8 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	run(2, "name the files", to...)
 	run(2, "--below", append(to, "--below", "Handbook", folder)...)
 	run(1, "--below should name a note that you can edit", append(to, "--below", "01a2a51f-51a3-7396-bec8-ec9676333896", folder)...)
-	run(0, "Node.js 20.16 or later was not found", append(to, "--node", filepath.Join(folder, "node"), "--preview", folder)...)
+	run(0, "Node.js 26 or later was not found",
+		append(to, "--node", filepath.Join(folder, "node"), "--preview", folder)...)
 	run(1, "no such file", append(to, folder+"s")...)
 	run(0, "New notes: 2. Already here, and left as they are: 0. Other files: 1.", append(to, "--preview", folder)...)
 	if all := notesOf(w, ann); len(all) != 0 {

@@ -40,6 +40,10 @@ func TestWhoIsUnsharedMeanwhileDoesItBeforeOrNotAtAll(t *testing.T) {
 	ofNote := slices.DeleteFunc(slices.Clone(a.operations), func(o operation) bool { return !o.ofNote() })
 	interrupted := testenv.Sample(t, ofNote, 9)
 	for _, w := range testenv.Sample(t, a.editorsWays(), 3) {
+		a.must(a.ann.Refresh(a.ctx())) // all ways together can take longer than an access token lasts
+		if w.how != byToken {
+			a.must(w.Refresh(a.ctx()))
+		}
 		live := a.watch(w.Client, "")
 		heard := a.heardBefore(live)
 		for _, o := range interrupted {

@@ -78,9 +78,9 @@ func (w way) reaches(o operation) bool {
 	switch {
 	case o.by != "accessToken": // the same for all
 		return w.how == byPassword
-	case w.how == byToken: // it cannot manage credentials or appoint administrators
+	case w.how == byToken: // it cannot manage credentials, appoint administrators, or verify notes
 		return o.id == "getMe" || o.path != "/api/v1/me" && !strings.HasPrefix(o.path, "/api/v1/me/") && !strings.HasPrefix(o.path, "/api/v1/webhooks") && !o.opensNotes() &&
-			o.id != "updateUser"
+			o.id != "updateUser" && !strings.HasSuffix(o.path, "/verification")
 	case w.how == byGroup: // an editor, who is neither the note's owner nor the comment's author
 		return o.ofNote() && !slices.Contains([]string{"deleteNote", "restoreNote", "moveNote", "setOwner", "updateComment", "deleteComment", "deleteThread"}, o.id)
 	case w.how == asGuest: // such an editor, who cannot share

@@ -95,6 +95,8 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"importNotes":          {{"items", []map[string]any{{"title": "New", "body": "text"}}}},
 		"moveNote":             {{"parentId", nil}, {"after", nil}},
 		"duplicateNote":        {{"title", "Copy"}, {"below", true}},
+		"verifyNote":           {{"months", 3}, {"version", 1}},
+		"retireNote":           {{"replacementId", ""}},
 		"updateNote":           {{"title", "Changed"}, {"body", "text"}, {"tags", []string{"a"}}},
 		"changeText":           {{"version", 1}, {"change", []any{5, []any{0, "!"}}}, {"key", "k"}},
 		"mergeText":            {{"version", 1}, {"base", "first"}, {"edits", []any{map[string]any{"change": []any{5, []any{0, " more"}}, "key": "late"}}}},

@@ -14,6 +14,7 @@ import (
 	"github.com/google/uuid"
 
 	textedit "noteworks.dev/services/api/edit"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/root"
 	"noteworks.dev/services/noteworks/terminal"
 	"noteworks.dev/test/client"
@@ -294,6 +295,27 @@ func TestVisitorsGetNoPrivateThreadsFilesOrNeighbours(t *testing.T) {
 	requireSaid(a.world, got, `content="`+publicText, "A public child", "A public file", "A public comment", "Hello")
 	if strings.Contains(got, marker) {
 		t.Errorf("a visitor gets\n%s", got)
+	}
+}
+
+func TestVisitorsFindNoWordOfAFile(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	page := a.writes("", "Page", "")
+	shown, withheld := a.upload(a.ann, page, "a.txt", "quagga"), a.upload(a.ann, page, "b.txt", "open "+marker)
+	a.replaces(page, "---\nfile: /files/"+withheld+"\n---\n"+publicText+" [It](/files/"+shown+")")
+	link := a.publishes(page)
+	servicetest.Eventually(t, "both files in the members' search", func() bool {
+		found := a.shown(a.ann, "/api/v1/notes?match=best&q=quagga+"+marker)
+		return strings.Contains(found, `"missingWords":[]`) && strings.Contains(found, `"file":`)
+	})
+	if got := a.visit(link, page); strings.Contains(got, marker) {
+		t.Errorf("a visitor gets\n%s", got)
+	}
+	for _, word := range []string{marker, "quagga"} {
+		if got := a.searches(link.secret(), word); strings.Contains(got, "Page") {
+			t.Errorf("%s finds %s", word, got)
+		}
 	}
 }
 

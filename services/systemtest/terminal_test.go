@@ -114,6 +114,22 @@ func TestAPersonReadsAndWritesNotesFromTheTerminal(t *testing.T) {
 	s.fails(1, "insufficient-scope", "x", "append", child.ID)
 }
 
+func TestTheTerminalKeepsColumnsAndFindsTitlesThatLookTheSame(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	s := w.shell(w.signUp("Ann"))
+	const title = "⚙\ufe0f Ann’s\u00a0cafe\u0301\u200b"
+	s.runs("# a   b\n  1   2\n", "new", title, "--code")
+	s.runs("```", "append", "⚙ ann's café", "--code")
+	if got := s.runs("", "cat", title); got != "```\n# a   b\n  1   2\n```\n\n````\n```\n````\n" {
+		t.Errorf("the note is %q", got)
+	}
+	s.runs("Exact", "new", "⚙ Ann's café")
+	requireSaid(w, s.runs("", "cat", "⚙ ann's café"), "Exact")
+	s.fails(1, "2 notes have the title", "", "cat", "⚙  Ann's café")
+	s.fails(2, "is empty", "", "cat", "\u200b")
+}
+
 func TestEachSaveInTheEditorMergesWithWhatOthersType(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)
@@ -260,4 +276,16 @@ func TestAPersonListsAndSetsPropertiesFromTheTerminal(t *testing.T) {
 	}
 	s.fails(2, "a value or --remove", "", "set", "Search", "Status")
 	s.fails(2, "NAME=VALUE", "", "ls", "Roadmap", "--where", "Done")
+}
+
+func TestTheTerminalSaysThatANoteIsRetired(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.signUp("Ann")
+	s := w.shell(ann)
+	id := path.Base(strings.TrimSpace(s.runs("Text", "new", "Old")))
+	w.tell(ann, http.MethodPut, noteAt(id, "/retirement"), fields{})
+	if _, out, said := s.tries("", "cat", id); out != "Text" || said != "This note is retired.\n" {
+		t.Errorf("cat prints %q, and says %q", out, said)
+	}
 }

@@ -14,7 +14,7 @@ import (
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/trace"
 )

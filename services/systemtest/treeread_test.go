@@ -118,15 +118,15 @@ func (g *garden) compareTasks(c *client.Client) {
 	}
 }
 
-// compareRows reads the children as a table and as a board. Each has its name as a property.
-func (g *garden) compareRows(c *client.Client, parent *node, want []string) {
-	about := c.User().Name + " and " + parent.name
-	g.same(about+": the rows", g.list(c, noteAt(parent.id, "/rows?limit=2")), want)
+// compareRows reads the source of a view as a table and as a board. Each note has its name as a property.
+func (g *garden) compareRows(c *client.Client, parent *node, reach string, want []string) {
+	about := c.User().Name + " and " + parent.name + reach
+	g.same(about+": the rows", g.list(c, noteAt(parent.id, "/rows?limit=2"+reach)), want)
 	var board struct {
 		Count  int
 		Groups []struct{ Value string }
 	}
-	g.tries(c, "", http.MethodGet, noteAt(parent.id, "/rows?groupBy=name"), nil, &board)
+	g.tries(c, "", http.MethodGet, noteAt(parent.id, "/rows?groupBy=name"+reach), nil, &board)
 	columns := []string{}
 	for _, group := range board.Groups {
 		columns = append(columns, group.Value)
@@ -134,7 +134,18 @@ func (g *garden) compareRows(c *client.Client, parent *node, want []string) {
 	if g.same(about+": the columns", sorted(columns), sorted(want)); board.Count != len(want) {
 		g.t.Fatalf("%s: %d rows are counted, and the rules say %v", about, board.Count, want)
 	}
-	g.compareOffers(c, "?parent="+parent.id, want)
+	g.compareOffers(c, "?parent="+parent.id+reach, want)
+}
+
+// descendants returns the names that somebody finds below a note, each before its children.
+func (g *garden) descendants(who string, p *node) []string {
+	all := []string{}
+	for _, child := range p.children {
+		if g.sees(who, child) {
+			all = append(append(all, child.name), g.descendants(who, child)...)
+		}
+	}
+	return all
 }
 
 func (g *garden) compareOffers(c *client.Client, query string, want []string) {
@@ -158,7 +169,7 @@ func (g *garden) compareNote(c *client.Client, p *node) {
 	}
 	var got shownNote
 	if !g.tries(c, hidden, http.MethodGet, noteAt(p.id), nil, &got) {
-		g.tries(c, hidden, http.MethodGet, noteAt(p.id, "/rows"), nil, nil)
+		g.tries(c, hidden, http.MethodGet, noteAt(p.id, "/rows?deep=true"), nil, nil)
 		g.tries(c, hidden, http.MethodGet, "/api/v1/properties?parent="+p.id, nil, nil)
 		for _, path := range []string{"/api/v1/notes?parent=", "/api/v1/notes?q=garden&below=", "/api/v1/notes?match=best&q=gadren&below=", "/api/v1/export?note="} {
 			g.tries(c, hidden, http.MethodGet, path+p.id, nil, nil)
@@ -177,7 +188,8 @@ func (g *garden) compareNote(c *client.Client, p *node) {
 	g.same(about+": the path", g.list(c, noteAt(p.id, "/path")), g.path(who, p))
 	if len(p.children) > 0 {
 		g.same(about+": the children", g.list(c, "/api/v1/notes?limit=2&parent="+p.id), names(p.children, sees))
-		g.compareRows(c, p, names(p.children, sees))
+		g.compareRows(c, p, "", names(p.children, sees))
+		g.compareRows(c, p, "&deep=true", g.descendants(who, p))
 		g.same(about+": the search below", sorted(g.list(c, "/api/v1/notes?q=garden&below="+p.id)), sorted(names(g.pages, func(below *node) bool { return g.reaches(who, p, below) })))
 	}
 	g.compareShares(c, p)

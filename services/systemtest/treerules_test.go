@@ -24,6 +24,8 @@ type node struct {
 	children       []*node
 	owner, author  string // the owner counts at the top
 	restricted     bool
+	retired        bool
+	review         *review        // of its verification
 	given          map[string]int // by the id of a person or a group
 	trashed        *trashing
 	link           *publicLink // with the notes below

@@ -228,3 +228,24 @@ func TestAnEditShowsWithheldTextToVisitorsOnlyIfThePersonAgrees(t *testing.T) {
 	assistant.calls("edit_note", edits(newNote(""), 2, "---\nPay", "Hi\n---\nPay"))
 	assistant.isRefused("edit_note", edits(newNote(site), 2, "---\nPay", "Hi\n---\nPay"), "Visitors")
 }
+
+func TestVisitorsLearnThatANoteIsRetiredButNoNameAndNoOtherNote(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	top := a.writes("", "Handbook", "")
+	old, current := a.writes(top, "Old", publicText), a.writes(top, "Current", publicText)
+	link, colleague := a.publishes(top), a.signUp("colleague")
+	a.tell(colleague, http.MethodPatch, "/api/v1/me", args{"name": marker})
+	a.must(a.ann.Share(a.ctx(), top, colleague.User().ID, "editor"))
+	a.tell(colleague, http.MethodPut, noteAt(current, "/verification"), args{"months": 1})
+	secret := a.do(colleague, http.MethodPost, "/api/v1/notes", args{"title": marker})
+	a.must(colleague.Share(a.ctx(), secret, a.ann.User().ID, "editor"))
+	for replacement, want := range map[string]string{secret: "is retired.</p>", current: "replaced by [Current]("} {
+		a.tell(colleague, http.MethodPut, noteAt(old, "/retirement"), args{"replacementId": replacement})
+		got := a.visit(link, old) + a.visit(link, current)
+		requireSaid(a.world, got, want, `"retired":true`)
+		if strings.Contains(got, marker) || strings.Contains(got, secret) {
+			t.Errorf("a visitor gets\n%.3000s", got)
+		}
+	}
+}

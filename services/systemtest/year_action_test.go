@@ -81,6 +81,7 @@ func (y *year) act() {
 	for try := 0; try < 20 && y.role(by.User().ID, p) < editor; try++ {
 		by = anyOf(y.garden, y.gardeners())
 	}
+	y.maintain(by, p)
 	y.record(fmt.Sprintf("%s: %s, %s", by.User().Name, chosen.name, p.name))
 	y.done[chosen.name]++
 	chosen.do(by, p)

@@ -162,6 +162,7 @@ func (y *year) checkDerivedData() {
 	}
 	for _, c := range y.gardeners() {
 		y.checkTasks(c)
+		y.checkReviews(c)
 	}
 	y.checkUsage()
 }
@@ -219,7 +220,7 @@ func (y *year) checkTasks(c *client.Client) {
 	for _, task := range items[struct{ Text string }](y, c, "/api/v1/tasks?limit=100&person=anybody") {
 		got = append(got, wordsIn(task.Text)...)
 	}
-	for _, p := range y.where(func(p *node) bool { return y.sees(c.User().ID, p) }) {
+	for _, p := range y.where(func(p *node) bool { return y.sees(c.User().ID, p) && !p.isRetired() }) {
 		for _, line := range y.texts[p].lines() {
 			if strings.Contains(line, "- [ ] ") {
 				want = append(want, wordsIn(line)...)

@@ -60,9 +60,9 @@ func tablesOf(service string) map[string]string {
 		"notes deleted_notes places grants scope_roles memberships note_revisions note_edit_keys": content,
 		"note_threads note_tags note_marks note_search note_properties note_usage":                content,
 		"task_notes tasks task_assignees follows notification_levels time_zones access_requests":  content,
-		"file_uses webhooks":                           content,
-		"chores note_access note_groups group_members": retired,
-		"note_search_queue":                            byRealTime,
+		"file_uses webhooks verifications":                                                        content,
+		"chores note_access note_groups group_members":                                            retired,
+		"note_search_queue": byRealTime,
 
 		"note_edits":         olderThan("created_at", "30 days"),
 		"idempotency_keys":   olderThan("created_at", "1 day"),
@@ -75,6 +75,8 @@ func tablesOf(service string) map[string]string {
 		"file_objects":       "state <> 'used' and " + olderThan("since", "32 days"),
 		"file_pieces": `$1::timestamptz is not null
 			and not exists (select from note_files f where f.content_id = file_pieces.content_id)`,
+		"file_texts": "$1::timestamptz is not null and hash not in (select hash from note_files)",
+		"file_parts": "$1::timestamptz is not null and hash not in (select hash from note_files)",
 	})
 }
 

@@ -35,6 +35,11 @@ const (
 
 // TestATeamKeepsItsWorkspaceForMonths simulates daily work by the services' clock. Its actions are in
 // year_action_test.go, and its promises in year_promise_test.go.
+// Every 30 days it compares the workspace with its model. A seed repeats the actions, but not the timing of events.
+// Even seeds store files in a folder, and odd ones in the database. No action sends mail or connects an app. These go
+// by real time, and do not age here: the outbox, the inbox, the streams, the queue of the indexes, the counts of
+// failed sign-ins, the rotation of signing keys, the time from which tasks are listed, the time in an archive's
+// manifest, and leftover files.
 func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it simulates months")
@@ -70,6 +75,7 @@ func (y *year) requireRareEvents() {
 	rare := []string{
 		"restart", "drill", "leave", "the trash expires", "a credential expires", "a version is thinned",
 		"type and delete in steps", "a site is taken over", "a hidden note keeps its parent from the trash",
+		"verify", "retire",
 	}
 	for _, service := range []string{"user", "note"} {
 		for table, declaration := range tablesOf(service) {
@@ -182,7 +188,8 @@ func periodicJobs() map[string][]string {
 		},
 		"note": {
 			"schedule-remind", "schedule-notify-followers", "schedule-remind-of-tasks", "schedule-delete-old",
-			"schedule-encrypt-webhooks", "schedule-delete-objects", "delete-leftovers",
+			"schedule-encrypt-webhooks", "schedule-delete-objects", "delete-leftovers", "schedule-remind-of-reviews",
+			"schedule-extract-texts",
 		},
 	}
 }

@@ -5,6 +5,10 @@
 // A group is named with a revision of its members. So the order in which a gateway learns of events
 // and of members cannot give an event to somebody who was no member when it happened.
 //
+// A change of members is published as a delta, in order with the events of notes. A gateway fetches a person's groups
+// at sign-in, applies the deltas, and sends an event to those who were members at its revision and still are. If it
+// misses a delta, it closes the socket and fetches the groups again.
+//
 // Imports the standard library.
 package audience
 

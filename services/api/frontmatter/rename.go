@@ -41,7 +41,7 @@ func Rename(text, name, newName string) (string, error) {
 	block := b.Text
 	for _, e := range slices.Backward(b.Entries) {
 		if e.Name == name {
-			block = block[:e.From] + writtenKey(newName) + block[e.valueAt:]
+			block = block[:e.From] + scalar(newName, false) + ":" + block[e.valueAt:]
 		}
 	}
 	if len(block) > MaxSize {

@@ -107,17 +107,8 @@ func Tidy(text, edited string) string {
 // End returns the offset of the closing fence.
 func (b Block) End() int { return strings.LastIndex(b.Text, fence) }
 
-// writtenKey returns a name with its colon.
-func writtenKey(name string) string {
-	key := scalar(name, false)
-	if strings.HasPrefix(key, "-") { // a negative number, which 0.6.0 does not take for a key
-		key = `"` + key + `"`
-	}
-	return key + ":"
-}
-
 func (b Block) add(name string, value Value) string {
-	lines := writtenKey(name) + written(value, false, nil)
+	lines := scalar(name, false) + ":" + written(value, false, nil)
 	if b.Text == "" {
 		return fence + "\n" + lines + fence + "\n"
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	"golang.org/x/text/cases"
+	"golang.org/x/text/language"
 )
 
 var (
@@ -17,18 +19,20 @@ var (
 
 // nameHeadings gives headings the ids by which the reader finds them.
 func nameHeadings(nodes []ast.Node, source []byte) {
-	names, seen, taken := map[ast.Node]string{}, map[string]int{}, map[string]bool{}
+	names, seen, taken := map[ast.Node]string{}, map[string]int{"": -1}, map[string]bool{"": true}
+	lower := cases.Lower(language.Und) // as in JavaScript
 	var headings []ast.Node
 	for _, heading := range nodes {
 		if heading.Kind() != ast.KindHeading || !heading.HasChildren() {
 			continue
 		}
-		words := strings.TrimPrefix(Beginning(". "+string(heading.Lines().Value(source))), ". ") // "1." is no list
-		name := strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(words), ""), " ", "-")
-		earlier := seen[name]
-		seen[name]++
-		if earlier > 0 {
-			name += "-" + strconv.Itoa(earlier)
+		words := spacedBeginning(". " + string(heading.Lines().Value(source))) // "1." is no list
+		words = lower.String(strings.TrimSpace(strings.Replace(words, ".", "", 1)))
+		stem := strings.ReplaceAll(notInAnchor.ReplaceAllString(words, ""), " ", "-")
+		name := stem
+		for taken[name] {
+			seen[stem]++
+			name = stem + "-" + strconv.Itoa(seen[stem])
 		}
 		names[heading], taken[name] = name, true
 		headings = append(headings, heading)
@@ -36,7 +40,7 @@ func nameHeadings(nodes []ast.Node, source []byte) {
 	for _, heading := range headings {
 		name := names[heading]
 		// Released addresses have these marks, and keep leading to their headings.
-		if plain := ofEmoji.ReplaceAllString(name, ""); !taken[plain] && plain != "" {
+		if plain := ofEmoji.ReplaceAllString(name, ""); !taken[plain] {
 			heading.InsertBefore(heading, heading.FirstChild(), markup(`<span id="`+name+`"></span>`))
 			name, taken[plain] = plain, true
 		}

@@ -82,13 +82,13 @@ func adapt(n ast.Node, source []byte, resolve Resolver) {
 		replaceByLink(n, address, resolve)
 	case *ast.AutoLink:
 		if n.AutoLinkType == ast.AutoLinkURL {
-			replaceByLink(n, string(n.URL(source)), resolve)
+			replaceByLink(n, withoutBarEscapes(n, string(n.URL(source))), resolve)
 		}
 	case *bare:
 		if before, is := n.PreviousSibling().(*ast.Text); is { // it ends with the scheme
 			before.Segment.Stop = max(before.Segment.Start, n.from)
 		}
-		replaceByLink(n, string(source[n.from:n.to]), resolve)
+		replaceByLink(n, withoutBarEscapes(n, string(source[n.from:n.to])), resolve)
 	case *ast.List:
 		keepNumbers(n, source)
 	case *ast.ListItem:

@@ -31,6 +31,12 @@ func TestHTMLHasTheStructureOfATextAndLoadsNothingFromElsewhere(t *testing.T) {
 		{"a[^1]\n\n[^1]: b", `<p>a<sup id="ref-1"><a href="#fn-1">1</a></sup></p>` +
 			`<ol class="footnotes"><li id="fn-1"><p>b <a href="#ref-1">↩</a></p></li></ol>`},
 		{"# ⚙️ a", "<h1 id=\"-a\"><span id=\"\ufe0f-a\"></span>⚙️ a</h1>"},
+		{"# a\n# a\n# a-1", `<h1 id="a">a</h1><h1 id="a-1">a</h1><h1 id="a-1-1">a-1</h1>`},
+		{"# 🎉\n# ?", `<h1 id="-0">🎉</h1><h1 id="-1">?</h1>`},
+		{"# ΟΔΟΣ İ", "<h1 id=\"οδος-i\u0307\">ΟΔΟΣ İ</h1>"},
+		{"# a  b\u00a0c", "<h1 id=\"a--bc\">a  b\u00a0c</h1>"},
+		{"# [x] `a` <https://b.c> https://d.e", `<h1 id="x-a-httpsbc-httpsde">[x] <code>a</code> ` +
+			`<a href="https://b.c">https://b.c</a> <a href="https://d.e">https://d.e</a></h1>`},
 		{"$a$ R&amp;D [b", "<p><span>$a$</span> R&amp;D [b</p>"},
 		{"1. a<br>b\n5. c", `<ol><li>a<br>b</li><li value="5">c</li></ol>`},
 		{">\t1. a\n>\t5. b", `<blockquote><ol><li>a</li><li value="5">b</li></ol></blockquote>`},

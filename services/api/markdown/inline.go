@@ -150,7 +150,7 @@ var scheme = regexp.MustCompile(`(?i)(?:^|[^a-z\d])(https?)$`)
 
 func (bareAddresses) Trigger() []byte { return []byte{':'} }
 
-func (bareAddresses) Parse(_ ast.Node, r text.Reader, _ parser.Context) ast.Node {
+func (bareAddresses) Parse(_ ast.Node, r text.Reader, pc parser.Context) ast.Node {
 	rest, at := r.PeekLine()
 	if !bytes.HasPrefix(rest, []byte("://")) {
 		return nil
@@ -160,6 +160,9 @@ func (bareAddresses) Parse(_ ast.Node, r text.Reader, _ parser.Context) ast.Node
 		return nil
 	}
 	if rest = bytes.TrimRight(rest[:addressLength(rest)], ".,;:!?*_~'\\"); len(rest) <= len("://") {
+		return nil
+	}
+	if pc.IsInLinkLabel() && bytes.ContainsRune(rest, '\\') { // the words of a link have escapes
 		return nil
 	}
 	r.Advance(len(rest))

@@ -167,9 +167,3 @@ func startsOfAddresses(text string) map[int]bool {
 	}
 	return starts
 }
-
-// Escape returns the Markdown that shows these words within a line.
-func Escape(words string) string { return punctuation.ReplaceAllString(words, `\$0`) }
-
-// punctuation matches what could be Markdown in the words of a link.
-var punctuation = regexp.MustCompile("[\\\\`*_\\[\\]<>~$=&|]")

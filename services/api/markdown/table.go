@@ -2,6 +2,7 @@ package markdown
 
 import (
 	"bytes"
+	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	extended "github.com/yuin/goldmark/extension/ast"
@@ -53,16 +54,25 @@ func sidesOf(dashes text.Segment, source []byte) (sides []string) {
 	return sides
 }
 
-// unescapeBars removes the backslashes that keep the bars of code from ending its cell.
-func unescapeBars(code *ast.CodeSpan, source []byte) {
-	block := code.Parent()
-	for block != nil && block.Type() == ast.TypeInline {
-		block = block.Parent()
+// withoutBarEscapes removes the backslashes that keep the bars of code or of an address from ending its cell.
+func withoutBarEscapes(n ast.Node, written string) string {
+	for n != nil && n.Type() == ast.TypeInline {
+		n = n.Parent()
 	}
+	if n == nil || n.Kind() != extended.KindTableCell {
+		return written
+	}
+	return strings.ReplaceAll(written, `\|`, "|")
+}
+
+func unescapeBars(code *ast.CodeSpan, source []byte) {
 	words, is := code.FirstChild().(*ast.Text)
-	if !is || block == nil || block.Kind() != extended.KindTableCell {
+	if !is {
 		return
 	}
-	plain := util.EscapeHTML(bytes.ReplaceAll(words.Value(source), []byte(`\|`), []byte("|")))
-	code.Parent().ReplaceChild(code.Parent(), code, markup("<code>"+string(plain)+"</code>"))
+	written := string(words.Value(source))
+	if plain := withoutBarEscapes(code, written); plain != written {
+		shown := markup("<code>" + string(util.EscapeHTML([]byte(plain))) + "</code>")
+		code.Parent().ReplaceChild(code.Parent(), code, shown)
+	}
 }

@@ -20,6 +20,8 @@ type Task struct {
 	Line int // counted from 1
 	// Done is also set if it is Cancelled. A task in progress, "[/]", is open.
 	Done, Cancelled bool
+	// Mark is the character in its box.
+	Mark byte
 	// Words is the Markdown of its first paragraph in one line, without the box and the date.
 	Words string
 	// Heading is the Markdown of the nearest heading above it, if any.
@@ -122,9 +124,9 @@ func readTask(item ast.Node, source []byte) (t Task) {
 	lines := item.FirstChild().Lines()
 	first, last := lines.At(0), lines.At(lines.Len()-1)
 	t.Paragraph = Span{first.Start + bytes.IndexByte(source[first.Start:], '['), last.TrimRightSpace(source).Stop}
-	state := source[t.Paragraph.From+1]
-	t.Done = state != ' ' && state != '/'
-	t.Cancelled = state == '-'
+	t.Mark = source[t.Paragraph.From+1]
+	t.Done = t.Mark != ' ' && t.Mark != '/'
+	t.Cancelled = t.Mark == '-'
 	t.readBlock(item, source)
 	slices.Sort(t.People)
 	t.People = slices.Compact(t.People)

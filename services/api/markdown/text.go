@@ -58,17 +58,26 @@ func Excerpt(text string) string {
 }
 
 // Beginning returns the first words of a text in one line, without marks and without the addresses of links.
-func Beginning(text string) string {
+func Beginning(text string) string { return strings.Join(strings.Fields(spacedBeginning(text)), " ") }
+
+// spacedBeginning is Beginning with all white space as it is written.
+func spacedBeginning(text string) string {
 	text = strings.ToValidUTF8(text[:min(len(text), maxBeginning)], "")
 	var words []string
 	var block strings.Builder
+	isEscaped := false // the block's first sign
 	endBlock := func() {
-		words = append(words, strings.Fields(boxOrKind.ReplaceAllString(block.String(), ""))...)
+		shown := block.String()
+		if !isEscaped {
+			shown = boxOrKind.ReplaceAllString(shown, "")
+		}
+		words = append(words, shown)
 		block.Reset()
 	}
 	walk(formatted, text, func(n ast.Node, source []byte) bool {
 		if n.Type() == ast.TypeBlock {
 			endBlock()
+			isEscaped = n.Lines().Len() > 0 && bytes.HasPrefix(source[n.Lines().At(0).Start:], []byte(`\`))
 		}
 		switch n := n.(type) {
 		case *ast.CodeBlock, *ast.FencedCodeBlock:

@@ -66,6 +66,20 @@ paths:
           in: query
           description: In place of `q`, only notes whose text links to this note (id). A page may be shorter than `limit` and still have a next one.
           schema: { type: string }
+        - name: verification
+          in: query
+          description: >-
+            Only notes whose verification is in this state. One that is overdue is not `changed`, and one that has
+            changed is not `verified`.
+          schema:
+            type: string
+            enum: [verified, overdue, changed]
+            x-enum-varnames: [IsVerified, IsOverdue, IsChanged]
+        - name: ids
+          in: query
+          description: Only these notes. Up to 100 ids, separated by commas.
+          schema: { type: string }
+        - { name: withPath, in: query, description: Each item gets its `path`., schema: { type: boolean } }
         - name: forGroup
           in: query
           description: Only notes in which a group or everybody has a role; with false, only the others.
@@ -97,6 +111,9 @@ paths:
     get:
       operationId: getNote
       summary: Read a note
+      description: >-
+        The version in `ETag` counts changes of the title, text and tags, and moves to and from the trash. To also
+        notice sharing, moving, pinning and archiving, send `If-Modified-Since` with `If-None-Match`.
       parameters:
         - name: trashed
           in: query
@@ -120,7 +137,9 @@ paths:
     patch:
       operationId: updateNote
       summary: Change title, body or tags (editor); at least one
-      description: Needs `If-Match`, unless the request has `previous` and no `body`.
+      description: >-
+        Needs `If-Match`, unless the request has `previous` and no `body`. If the request has both, both must hold. Each
+        version that this makes is a revision for at least 24 hours.
       parameters: [{ $ref: "#/components/parameters/IfMatch" }, { $ref: "#/components/parameters/ShowWithheld" }]
       requestBody:
         required: true
@@ -137,7 +156,9 @@ paths:
     delete:
       operationId: deleteNote
       summary: Put a note and all below it into the trash (editor; at the top, owner), or delete a trashed one for good (owner)
-      description: If the caller cannot see one of the notes below, the response is 403 `hidden-notes-below`.
+      description: >-
+        If the caller cannot see one of the notes below, the response is 403 `hidden-notes-below`. `If-Match` is
+        optional, because the trash keeps the note.
       parameters:
         - name: permanently
           in: query
@@ -171,7 +192,11 @@ paths:
     post:
       operationId: moveNote
       summary: Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
-      description: 409 `cycle`, `too-deep` or `not-a-sibling`. A caller who would lose the permission to edit it gets an editor's share.
+      description: >-
+        409 `cycle`, `too-deep` or `not-a-sibling`. A caller who would lose the permission to edit it gets an editor's
+        share. In another tree, that tree's owner owns the note, and their own shares in it are removed. Events name
+        only the moved, shared or trashed note; clients whose visible notes change get the frame `resync`. Edits in the
+        branch wait meanwhile. In a branch of thousands of notes some get 503, and can be sent again.
       parameters:
         - name: preview
           in: query
@@ -208,6 +233,87 @@ paths:
       summary: Let public links show a note that was imported as a draft (editor)
       responses:
         "204": { description: No draft. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/verification:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: verifyNote
+      summary: State that a note is correct, or renew that (editor)
+      description: >-
+        A token gets 403 `session-required`, and a retired note 409 `note-retired`. No version is made.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewVerification" } } }
+      responses:
+        "204": { description: Verified. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unverifyNote
+      summary: Remove a note's verification (editor, and no token)
+      responses:
+        "204": { description: Not verified. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/retirement:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: retireNote
+      summary: Retire a note for everybody, or change its replacement (editor)
+      description: >-
+        It holds for the notes below, down to a restricted one. They rank last in a search, and their tasks and
+        reviews are in no list. Access and links stay, and edits are not refused.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewRetirement" } } }
+      responses:
+        "204": { description: Retired. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: reinstateNote
+      summary: Undo the retirement of a note (editor)
+      description: >-
+        409 `retired-above` if only a note above it is retired.
+      responses:
+        "204": { description: Its own retirement has ended. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/lock:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: lockNote
+      summary: Lock a note against slips (editor)
+      description: >-
+        The app then does not offer to edit it. This is no access control, so no edit is refused.
+      responses:
+        "204": { description: Locked. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unlockNote
+      summary: Unlock a note (editor)
+      responses:
+        "204": { description: Not locked. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/reviews:
+    get:
+      operationId: listReviews
+      summary: The notes whose review is due and is the caller's
+      responses:
+        "200":
+          description: Up to 100, the longest overdue first. Templates and retired notes are left out.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: { type: array, items: { $ref: "#/components/schemas/NoteItem" } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/pinned:
+    get:
+      operationId: listPinned
+      summary: The caller's pinned notes with all notes below them, for a copy on a device
+      responses:
+        "200":
+          description: Up to 500 notes. The pinned ones come first, and then their trees take turns, level by level.
+          content: { application/json: { schema: { $ref: "#/components/schemas/PinnedList" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/path:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -313,6 +419,8 @@ paths:
     put:
       operationId: setOwner
       summary: Give a note at the top with all below it to another person, and stay an editor of all of it (owner)
+      description: >-
+        409 `not-at-top` for a note with a parent.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "common.yaml#/components/schemas/NewOwner" } } }
@@ -366,6 +474,9 @@ paths:
     put:
       operationId: shareWithGroup
       summary: Let the members of a group see the note, or change their role (owner, editor)
+      description: >-
+        People who join the group later see the note, too. The members who gain access are notified, except for
+        `everybody`.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/ShareChange" } } }
@@ -393,6 +504,9 @@ paths:
     post:
       operationId: requestAccess
       summary: Ask to see a note
+      description: >-
+        The response is 204 whether the note exists or not, and 409 if the caller sees it already. Its owner and editors
+        get the event `note.v1.AccessRequested`.
       responses:
         "204": { description: "If there is such a note, the people who can share it are told. They answer by sharing it, or not." }
         default: { $ref: "common.yaml#/components/responses/Problem" }
@@ -456,6 +570,8 @@ paths:
     get:
       operationId: listChanges
       summary: The versions of the text after one, with their edits
+      description: >-
+        410 `changes-gone` if the versions are no longer kept, or have more than 4 MiB of edits.
       parameters:
         - name: since
           in: query
@@ -474,8 +590,14 @@ paths:
       operationId: changeText
       summary: Edit the text together with others (editor)
       description: >-
-        Merges an edit of an older version with everybody's later ones. Several edits can make one version, and then stand in its list in their
-        order. The same key again is answered and changes nothing.
+        Merges an edit of an older version with everybody's later ones. Several edits can make one version, and then
+        stand in its list in their order. The same key again is answered and changes nothing. The key is looked for in
+        the versions after `version`, so repeating a saved edit succeeds at any age. Without `Seen-Version`, a late edit
+        overlaps a missed one if both delete the same character, one inserts inside what the other deletes, or their
+        digits touch; an append never overlaps. Such a request also gets 409 `shows-withheld` if the merge may move its
+        text out of a part that is hidden from visitors, or if it inserts a view, or a line of dashes with a colon; send
+        it again for the current version. For a note that a client does not have open, the event `note.v1.NoteChanged`
+        comes at most every two seconds.
       parameters:
         - $ref: "#/components/parameters/ShowWithheld"
         - name: Prefer
@@ -506,9 +628,12 @@ paths:
       operationId: mergeText
       summary: Save edits that were made without seeing those of others (editor)
       description: >-
-        Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one
-        becomes a suggestion. If that cannot be made, nothing is saved. Edits whose keys are in a version after
-        `version`, or among the caller's last keys in older versions, are not made again.
+        Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one becomes
+        a suggestion. If that cannot be made, nothing is saved. Edits whose keys are in a version after `version`, or
+        among the caller's last keys in older versions, are not made again. The server keeps each person's last 1,000
+        keys in a note. `base` is not verified. A request that repeats the keys of an earlier merge and adds edits
+        extends its open conflicts, which keep their ids and replies. The people who have edited the note since
+        `version`, or else its last editor, get a notification of the kind `comment`.
       parameters: [{ $ref: "#/components/parameters/TypedAt" }, { $ref: "#/components/parameters/ShowWithheld" }]
       requestBody:
         required: true
@@ -523,6 +648,10 @@ paths:
     get:
       operationId: listThreads
       summary: The comments on a note
+      description: >-
+        An anchor follows its words through every edit, also when they are moved or replaced. The events
+        `note.v1.ThreadChanged` and `note.v1.ThreadDeleted` report changes; the higher `revision` is newer. The event
+        omits a thread of more than 64 kB, so fetch it.
       responses:
         "200":
           description: All threads, the oldest first.
@@ -531,6 +660,10 @@ paths:
     post:
       operationId: createThread
       summary: Comment on words of a note or on the whole note, or suggest other words (commenter)
+      description: >-
+        With `replacement`, an empty anchor suggests an insertion, and an empty text a deletion. The replaced words have
+        up to 10,000 characters. The suggestion becomes `outdated` if they change or grow, or if the words around an
+        insertion are replaced.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewThread" } } }
@@ -555,6 +688,8 @@ paths:
     patch:
       operationId: updateThread
       summary: Resolve or reopen a thread (editor; commenter for one's own)
+      description: >-
+        Resolving a suggestion rejects it.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/ThreadChange" } } }
@@ -577,8 +712,9 @@ paths:
       operationId: acceptSuggestion
       summary: Make the edit that a thread suggests, and resolve the thread (editor)
       description: >-
-        Its `companions` are accepted with it. A second request changes nothing.
-        If the words have changed meanwhile, the answer is 409 `words-changed`.
+        Its `companions` are accepted with it. A second request changes nothing. If the words have changed meanwhile,
+        the answer is 409 `words-changed`. The revision names both people. In a public note, `Skip-Missing` also needs
+        `Show-Withheld`, because the missing part may be what hides the others from visitors.
       parameters:
         - $ref: "#/components/parameters/ShowWithheld"
         - name: Remove-Moved
@@ -602,8 +738,8 @@ paths:
       operationId: keepBothSentences
       summary: Add the late sentences of a conflict behind the saved ones, and resolve the thread (editor)
       description: >-
-        The thread becomes an accepted insertion. A second request changes nothing.
-        Without `canKeepBoth`, the answer is 409 `cannot-keep-both`.
+        The thread becomes an accepted insertion. A second request changes nothing. Without `canKeepBoth`, the answer is
+        409 `cannot-keep-both`. It also works if the thread is `outdated`.
       parameters:
         - $ref: "#/components/parameters/ShowWithheld"
       responses:
@@ -618,6 +754,8 @@ paths:
     post:
       operationId: createComment
       summary: Reply in a thread (commenter)
+      description: >-
+        A reply reopens a resolved thread, unless that is a suggestion. A comment notifies each person once.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewComment" } } }
@@ -678,7 +816,10 @@ paths:
     post:
       operationId: createFile
       summary: Put a file into a note (editor)
-      description: The body is the file, or its beginning. The note shows it where its text has a link to `/files/{fileId}`.
+      description: >-
+        The body is the file, or its beginning. The note shows it where its text has a link to `/files/{fileId}`. The
+        app adds a picture's size, as in `/files/{fileId}#800x600`, so that the text does not move when it loads.
+        Removing the metadata keeps a photo's motion and HDR, and a video's time of recording.
       parameters:
         - { name: name, in: query, required: true, description: "With its ending, as in photo.jpg.", schema: { type: string, minLength: 1, maxLength: 255 } }
         - name: size
@@ -706,7 +847,10 @@ paths:
       operationId: getFile
       summary: The content of a file, for everybody who sees its note
       description: >-
-        Also in ranges, and only if it has changed. A browser's player, which cannot send a header, may have the access token in the cookie `nw_file`.
+        Also in ranges, and only if it has changed. A browser's player, which cannot send a header, may have the access
+        token in the cookie `nw_file`. It is sent as a download with `Content-Security-Policy: sandbox`, so HTML and SVG
+        never run. The address alone gives no access. A duplicate, an earlier version and a template bring only the
+        files of their source, and a suggestion those that its author's token could read.
       responses:
         "200":
           description: The content, with the type that it was found to have.
@@ -731,6 +875,12 @@ paths:
     get:
       operationId: exportNotes
       summary: All notes that one sees, with their files, as a zip file of Markdown
+      description: >-
+        Each note's front matter has the keys `id`, `title`, `tags`, `position`, `owner`, `pinned`, `archived`,
+        `unpublished` (for a draft), `created`, `updated` and `comments`, and then its properties. A property with one
+        of these names gets the prefix `property_`, which the import removes. The children of `Title.md` are in the
+        folder `Title`. In the text, only the addresses of links and pictures change, and views are adapted to the
+        exported folders and names. File names are unique and valid on every system.
       parameters:
         - { name: note, in: query, description: "Only this note, and those below it.", schema: { type: string } }
         - { name: alone, in: query, description: "With `note`: leave out the notes below.", schema: { type: boolean } }
@@ -743,7 +893,9 @@ paths:
     post:
       operationId: importNotes
       summary: Write many notes with one request
-      description: Give each an id, so that a repeated request writes none twice.
+      description: >-
+        Give each an id, so that a repeated request writes none twice. If all notes are refused, the response is an
+        error.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewNotes" } } }
@@ -797,7 +949,9 @@ paths:
     get:
       operationId: listNotifications
       summary: What happened that concerns the person, newest first
-      description: Only about notes that they still see, from the last 90 days.
+      description: >-
+        Only about notes that they still see, from the last 90 days. The event `note.v1.NotificationsChanged` tells a
+        person's devices to load the list again.
       parameters:
         - { $ref: "common.yaml#/components/parameters/Cursor" }
         - { $ref: "common.yaml#/components/parameters/Limit" }
@@ -878,8 +1032,10 @@ paths:
       operationId: updateTask
       summary: Tick a task or change its date (editor)
       description: >-
-        An edit of the note, which follows the line through all edits since it was listed. If the task has
-        changed or is gone, the response is 409 `task-changed`. The same request again changes nothing.
+        An edit of the note, which follows the line through all edits since it was listed. If the task has changed or is
+        gone, the response is 409 `task-changed`. The same request again changes nothing. The response has the next
+        `ref`. To undo a change of `done`, send the listed `ref` again: the task gets its earlier box back, such as
+        `[/]`.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/TaskChange" } } }
@@ -902,8 +1058,9 @@ paths:
       operationId: setProperty
       summary: Set, remove or rename one property (editor)
       description: >-
-        An edit of the note that keeps the rest of its front matter. If the property no longer has the previous
-        value, the response is 409 `property-changed`. The same request again changes nothing.
+        An edit of the note that keeps the rest of its front matter. If the property no longer has the previous value,
+        the response is 409 `property-changed`. The same request again changes nothing. Renaming ignores `previous`, and
+        changes nothing if the property is missing.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/PropertyChange" } } }
@@ -919,6 +1076,7 @@ paths:
       summary: The children that one sees, with their properties, for a table or board
       description: >-
         `file.name`, `file.ctime` and `file.mtime` stand for the title and the times of creation and last change.
+        `file.verification` is `verified`, `overdue`, `changed` or empty.
         The rows follow a change of a text after a few seconds; the event `note.v1.PropertiesChanged` says when.
       parameters:
         - name: filter
@@ -942,6 +1100,8 @@ paths:
           in: query
           description: A property. The response has its `groups`, and `limit` counts for each. There is no next page.
           schema: { type: string }
+        - { $ref: "#/components/parameters/Deep" }
+        - { $ref: "#/components/parameters/NoTemplates" }
         - { $ref: "common.yaml#/components/parameters/Cursor" }
         - { $ref: "common.yaml#/components/parameters/Limit" }
       responses:
@@ -960,8 +1120,10 @@ paths:
           schema: { type: string }
         - name: unrestricted
           in: query
-          description: Leave out restricted notes, which other readers of the parent may not see.
+          description: Leave out restricted notes, which other readers of the parent may not see. It overrides `deep`.
           schema: { type: boolean, default: false }
+        - { $ref: "#/components/parameters/Deep" }
+        - { $ref: "#/components/parameters/NoTemplates" }
       responses:
         "200":
           description: Up to 100 names with up to 50 values each, from the last 1,000 siblings with properties.
@@ -979,6 +1141,10 @@ paths:
     post:
       operationId: createWebhook
       summary: Tell an address what happens in the notes that one sees
+      description: >-
+        API tokens and guests cannot manage webhooks. After 429 or 503 without `Retry-After`, the webhook pauses for 5
+        seconds up to an hour. Its deliveries keep their order and their attempts, and are dropped after a day. A
+        webhook with `noteId` gets the moves into that tree and within it.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/WebhookDraft" } } }
@@ -1021,6 +1187,8 @@ paths:
     get:
       operationId: listTitles
       summary: The present and earlier titles of notes, for links to them
+      description: >-
+        The app shows the current title for a link to `/n/{id}` whose text is one of these.
       parameters:
         - { name: ids, in: query, required: true, description: "Up to 100 ids of notes, separated by commas.", schema: { type: string } }
       responses:
@@ -1046,6 +1214,16 @@ components:
   securitySchemes:
     accessToken: { type: http, scheme: bearer, bearerFormat: JWT }
   parameters:
+    Deep:
+      name: deep
+      in: query
+      description: Also the notes below the children, as far as one sees their parents. Each follows its parent.
+      schema: { type: boolean, default: false }
+    NoTemplates:
+      name: noTemplates
+      in: query
+      description: Leave out notes with the tag `template`, and those below them.
+      schema: { type: boolean, default: false }
     TextChecksum:
       name: Text-Checksum
       in: header
@@ -1058,7 +1236,8 @@ components:
       in: header
       description: >-
         When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses
-        have that clock in the header `Server-Time`. The default is the request's arrival.
+        have that clock in the header `Server-Time`. The default is the request's arrival. The clocks of the note
+        service's replicas must agree.
       schema: { type: integer, format: int64, minimum: 0 }
     NoteId:
       name: id
@@ -1111,6 +1290,11 @@ components:
         size: { type: integer, format: int64 }
         received: { type: integer, format: int64, description: "How many bytes are here." }
         createdAt: { type: string, format: date-time }
+        search:
+          type: string
+          description: >-
+            Only in the list of a note's files: whether the search finds its words. It is `searchable`, `waiting`,
+            `partial`, `no-text`, `too-large`, `unreadable` or `unsupported`.
     FileList:
       type: object
       required: [items]
@@ -1138,6 +1322,56 @@ components:
         draft: { type: boolean, description: "Present and true if visitors get neither it nor the notes below." }
         hasChildren: { type: boolean, description: One sees a note below it. }
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
+        locked: { type: boolean, description: Present and true if it is locked. }
+        verification: { $ref: "#/components/schemas/Verification" }
+        retirement: { $ref: "#/components/schemas/Retirement" }
+    Verification:
+      description: An editor's statement that a version is correct. It is missing while the note is retired.
+      type: object
+      required: [version, at, by, reviewer, changed]
+      properties:
+        version: { type: integer, format: int32 }
+        at: { type: string, format: date-time }
+        by: { $ref: "common.yaml#/components/schemas/Who" }
+        reviewer: { $ref: "common.yaml#/components/schemas/Who" }
+        months: { type: integer, format: int32, description: The time between two reviews. }
+        dueAt: { type: string, format: date-time, description: From then on it is overdue. Missing without an end. }
+        changed: { type: boolean, description: The note has a later version. }
+    NewVerification:
+      type: object
+      additionalProperties: false
+      properties:
+        version: { type: integer, format: int32, description: "The version that was read. Default: the present one." }
+        months: { type: integer, format: int32, minimum: 1, maximum: 60, description: Without it there is no end. }
+        dueAt: { type: string, format: date-time, description: "The next review, in place of `months` from now." }
+        reviewerId:
+          description: >-
+            An editor of the note. Default: the caller. While they are deactivated or no editor, the owner reviews it.
+          type: string
+    Retirement:
+      description: It names only notes that the caller can open.
+      type: object
+      required: [at, by, inherited]
+      properties:
+        at: { type: string, format: date-time }
+        by: { $ref: "common.yaml#/components/schemas/Who" }
+        inherited: { type: boolean, description: "It is retired with a note above it, which is `above`." }
+        above: { $ref: "common.yaml#/components/schemas/NoteRef" }
+        replacement: { $ref: "common.yaml#/components/schemas/NoteRef" }
+    NewRetirement:
+      type: object
+      additionalProperties: false
+      properties:
+        replacementId: { type: string, description: The note that readers should use instead. Empty for none. }
+    PinnedList:
+      type: object
+      required: [items, incomplete]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/NoteItem" } }
+        incomplete:
+          description: The pinned notes of which some part is left out.
+          type: array
+          items: { $ref: "common.yaml#/components/schemas/NoteRef" }
     NoteItem:
       description: A note in a list; its body is fetched by id.
       type: object
@@ -1145,7 +1379,7 @@ components:
       properties:
         id: { type: string }
         title: { type: string }
-        excerpt: { type: string, description: "The first 200 characters of the body; in a search, of the best passage." }
+        excerpt: { type: string, description: "The first 200 characters after the front matter, or none if that exceeds 16 kB; in a search, of the best passage." }
         tags: { type: array, items: { type: string } }
         version: { type: integer, format: int32 }
         owner: { $ref: "common.yaml#/components/schemas/Who" }
@@ -1163,6 +1397,9 @@ components:
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
         path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "In a search and in the trash: the notes above it, the highest first." }
         hit: { $ref: "#/components/schemas/Hit" }
+        locked: { type: boolean, description: Present and true if it is locked. }
+        verification: { $ref: "#/components/schemas/Verification" }
+        retirement: { $ref: "#/components/schemas/Retirement" }
     Hit:
       description: What a search has found in a note. Words are in lower case and without accents.
       type: object
@@ -1172,6 +1409,19 @@ components:
         missingWords: { type: array, items: { type: string }, description: "With `match=best`: the words of `q` that the note lacks." }
         line: { type: integer, description: "The best passage, counted from 1. Missing if the body has none of the words." }
         heading: { type: string, description: The nearest heading at the passage or above it. }
+        file: { $ref: "#/components/schemas/FileHit" }
+    FileHit:
+      description: >-
+        With `match=best`, if the words are in a file of the note. The excerpt is then plain text from that file, and
+        `line` is that of its link.
+      type: object
+      required: [id, name, type]
+      properties:
+        id: { type: string }
+        name: { type: string }
+        type: { type: string, description: Its media type. }
+        page: { type: integer, description: "The page of a PDF, or the slide; counted from 1." }
+        sheet: { type: string }
     Correction:
       type: object
       required: [typed, used]
@@ -1525,7 +1775,9 @@ components:
           items: { $ref: "#/components/schemas/Task" }
         replacement: { type: string, description: What a suggestion puts in the place of `quote`. }
         outcome:
-          description: "For the author of a suggestion: `accepted` or `rejected`. Its kind is `reply`."
+          description: >-
+            For the author of a suggestion: `accepted` or `rejected`. For a reviewer whose review is due: `review`.
+            Its kind is `reply`.
           type: string
         changes:
           description: >-
@@ -1601,6 +1853,7 @@ components:
         due: { type: string, description: YYYY-MM-DD; missing if it has no date. }
         assigneeIds: { type: array, items: { type: string }, description: The people whom it mentions. }
         canEdit: { type: boolean, description: Whether one's role allows to change it. }
+        locked: { type: boolean, description: Present and true if the note is locked. }
         ref: { type: string, description: "Names this line of this version, for a change. It is no lasting id." }
     TaskList:
       type: object
@@ -1673,6 +1926,9 @@ components:
         version: { type: integer, format: int32, description: "The version that got these properties; 0 if none did." }
         properties: { $ref: "#/components/schemas/PropertyValues" }
         canEdit: { type: boolean, description: Whether one's role allows to change it. }
+        locked: { type: boolean, description: Present and true if the note is locked. }
+        verification: { $ref: "#/components/schemas/Verification" }
+        retired: { type: boolean, description: Present and true if it is retired. }
     RowGroup:
       type: object
       required: [value, count, ids]

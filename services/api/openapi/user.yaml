@@ -72,6 +72,12 @@ paths:
     post:
       operationId: login
       summary: Sign in
+      description: >-
+        If the password is right but not enough, the response is 403 `second-factor-needed`, and its `secondFactor`
+        lists the accepted factors. Send the request again with `factorCode` or `passkey`. With 403
+        `second-factor-setup-needed`, it has an `offer`; completing that adds the factor, and the session has
+        `recoveryCodes`. Resetting a password works in the same way. If signing up returns this error, the account
+        exists; continue here.
       security: []
       requestBody:
         required: true
@@ -111,6 +117,9 @@ paths:
     post:
       operationId: refresh
       summary: A new access token for the refresh cookie
+      description: >-
+        A refresh token works once. Using it again within 15 seconds returns the same successor, so two tabs may refresh
+        at once. A later use ends the session, because the token was probably copied.
       security: [{ refreshCookie: [] }]
       responses:
         "200":
@@ -132,6 +141,8 @@ paths:
     get:
       operationId: startOidc
       summary: Sign in with the identity provider, for browsers
+      description: >-
+        The browser comes back to `/sign-in?signed-in=&to=…` with the refresh cookie.
       security: []
       parameters:
         - { name: to, in: query, description: "The app's page to open afterwards, such as /n/ID.", schema: { type: string } }
@@ -314,6 +325,11 @@ paths:
     post:
       operationId: createToken
       summary: Create an API token for a program
+      description: >-
+        No token can manage tokens, sessions, webhooks, names, addresses or passwords. Nor can it appoint or dismiss
+        administrators, stop requiring a second factor, hand over the workspace or sealed notes, or delete a person who
+        has sealed notes. Its `can` is `see-everybody` with the scope `read`, also `share` with `write`, and also that
+        of administrators and `download-archive` with `admin`.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/ApiTokenDraft" } } }
@@ -388,6 +404,8 @@ paths:
     put:
       operationId: subscribe
       summary: Tell this browser of new notifications, as long as the session lasts
+      description: >-
+        Each web push (RFC 8030) has `{"id":"<notification id>","text":"Ann mentioned you"}`.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/PushSubscription" } } }
@@ -467,6 +485,8 @@ paths:
     post:
       operationId: createInvitation
       summary: Invite somebody by e-mail address (owner, administrator)
+      description: >-
+        The code lets that address join once, within seven days.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/InvitationDraft" } } }
@@ -678,6 +698,10 @@ paths:
     post:
       operationId: createLink
       summary: Let everybody with a link read the note (owner, editor)
+      description: >-
+        To create a site, an API token needs the scope `admin`. A link shows nothing while its note is in the trash, is
+        a draft or below one, or the workspace is suspended or forbids public links. It is revoked when its creator can
+        no longer share the note.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/LinkDraft" } } }
@@ -832,7 +856,9 @@ paths:
     post:
       operationId: commentByLink
       summary: Comment on a note by its public link, without an account
-      description: Only links with the role commenter allow it. A second request with the same `id` changes nothing.
+      description: >-
+        Only links with the role commenter allow it. A second request with the same `id` changes nothing. Visitors
+        cannot change or delete their comments, and their mentions notify nobody.
       security: []
       requestBody:
         required: true
@@ -869,6 +895,10 @@ paths:
     get:
       operationId: listAudit
       summary: The audit log (owner, administrator), newest first
+      description: >-
+        For an action on a note, `address` and `agent` are those of the last use of the session or token, up to five
+        minutes earlier, and are empty if it was revoked meanwhile. The first entry of a session or token has its
+        `sessionId` as `objectId`. Downloads and exports are recorded at their beginning.
       parameters:
         - { $ref: "#/components/parameters/AuditFrom" }
         - { $ref: "#/components/parameters/AuditTo" }
@@ -972,6 +1002,10 @@ components:
         host: { type: string, description: "Its own host name, if it has one. Its sites have their addresses there." }
         publicUrl: { type: string, description: "The installation's address, if it is set. It comes before `host`." }
         dataId: { type: string, description: "The identity of its data, if the operator manages the workspace." }
+        certificateExpiresAt:
+          type: string
+          format: date-time
+          description: Only if the single binary has failed to renew its TLS certificate in time.
         sendsPush: { type: boolean, description: "Browsers can be told of new notifications by web push." }
         sendsMail: { type: boolean, description: "Invitations, links for forgotten passwords and unread notifications go out by e-mail." }
         apiTokensForbidden: { type: boolean, description: Nobody can create or use API tokens. }
@@ -1004,7 +1038,7 @@ components:
       properties:
         code: { type: string, maxLength: 100 }
         password: { type: string, minLength: 10, maxLength: 128 }
-        endTokensAndLinks: { type: boolean, description: "Also end the person's API tokens and public links, because somebody else may have made them." }
+        endTokensAndLinks: { type: boolean, description: "Also end the person's API tokens, webhooks and public links, because somebody else may have made them." }
         factorCode: { type: string, maxLength: 100, description: "A code from an app, or a recovery code." }
         passkey: { type: string, maxLength: 16384, description: "The browser's PublicKeyCredential, as JSON." }
     PasswordResetRequest:
@@ -1613,6 +1647,8 @@ components:
           items: { $ref: "#/components/schemas/LinkedThread" }
         navigation: { $ref: "#/components/schemas/LinkNavigation" }
         id: { type: string }
+        retired: { type: boolean, description: Present and true if the team no longer uses the note. }
+        replacement: { $ref: "common.yaml#/components/schemas/NoteRef" }
         rendered: { type: string, description: The text in the format that `render` names. }
         language: { type: string, description: "With `rendered`: the language of the link's first pages, such as `fr`." }
     LinkNavigation:

@@ -39,7 +39,8 @@ func Secret(name string) string { return "site." + name }
 // Page returns the escaped last segment of a note's address. id must be a UUID.
 func Page(title, id string) string {
 	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool {
-		return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Number)
+		isOfEmoji := unicode.In(r, unicode.Variation_Selector, unicode.Me) // a keycap is an enclosing mark
+		return isOfEmoji || !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Number)
 	})
 	slug := strings.Join(words, "-")
 	slug = strings.TrimSuffix(strings.ToValidUTF8(slug[:min(len(slug), maxSlug)], ""), "-")

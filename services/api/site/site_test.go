@@ -11,6 +11,7 @@ func TestAnAddressHasTheTitleAndTheWholeID(t *testing.T) {
 	t.Parallel()
 	for title, slug := range map[string]string{
 		"Q&A: what/why?": "q-a-what-why-", "🎉": "", "Büro": "b%C3%BCro-", "../notes.md": "notes-md-",
+		"⚙️ Settings": "settings-", "1️⃣ Start ❤︎": "1-start-", "की": "%E0%A4%95%E0%A5%80-",
 		strings.Repeat("語", 300): strings.Repeat("%E8%AA%9E", 26) + "-",
 	} {
 		for _, id := range []string{uuid.Nil.String(), uuid.Max.String(), uuid.NewString()} {

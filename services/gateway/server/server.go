@@ -33,7 +33,7 @@ import (
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const name = "gateway"
@@ -82,7 +82,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if s.app, err = web.Open(cfg.WebDir); err != nil {
 		return nil, err
 	}
-	s.app.Path, cfg.NATS.Name = cfg.PublicPath, name
+	s.app.Path, s.app.EmbedHosts, cfg.NATS.Name = cfg.PublicPath, cfg.EmbedHosts, name
 	if s.bus, err = event.Connect(ctx, cfg.NATS, tel); err != nil {
 		return nil, errors.Join(err, s.app.Close())
 	}

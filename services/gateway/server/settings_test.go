@@ -13,9 +13,9 @@ import (
 	"go.uber.org/goleak"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/telemetry"
 )
 
 func good() map[string]string {

@@ -10,7 +10,6 @@ import (
 func TestASiteAnswers503UnlessTheServiceSaysThatItsPageIsGone(t *testing.T) {
 	t.Parallel()
 	w := startWithLink(t)
-	// A service of an earlier release answers 400 or 404.
 	for _, status := range []int{400, 404, 500, 504} {
 		for _, operation := range []string{"open", "pages", "sites"} {
 			w.user.handle("/api/v1/links/"+operation, func(rw http.ResponseWriter, _ *http.Request) {

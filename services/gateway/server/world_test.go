@@ -27,10 +27,10 @@ import (
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // CallerName is the name of callers that may do everything of OnCall, and back up workspaces. No caller

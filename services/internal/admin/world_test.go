@@ -23,11 +23,11 @@ import (
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

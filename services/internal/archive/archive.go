@@ -1,11 +1,3 @@
-// Package archive writes and reads workspace archives: zip files that end with a manifest of what they
-// hold. docs/reference/archive.md describes the format.
-//
-// It promises:
-//   - Entries are written and read as streams. Memory grows only with their number.
-//   - A file that was cut off, changed or made by somebody else is not read, and the error says why.
-//
-// Imports the standard library.
 package archive
 
 import (

@@ -13,7 +13,7 @@ import (
 	"context"
 	"time"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // Actor is a verified person in a workspace, with the session and the expiry of their token.

@@ -32,7 +32,7 @@ import (
 
 	"noteworks.dev/services/internal/balance/breaker"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

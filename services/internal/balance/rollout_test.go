@@ -17,8 +17,8 @@ import (
 
 	"noteworks.dev/services/internal/balance"
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

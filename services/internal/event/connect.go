@@ -18,31 +18,38 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // Config holds the address and credentials of NATS.
 type Config struct {
-	URL  string `env:"NATS_URL" envDefault:"nats://127.0.0.1:4222"`
-	User string `env:"NATS_USER"`
-	// Password is used when PasswordFile is empty. PasswordFile is read again for each connection,
-	// so that a rotated password needs no restart.
-	Password     config.Secret `env:"NATS_PASSWORD"`
-	PasswordFile string        `env:"NATS_PASSWORD_FILE"`
-	// CredsFile has a user's JWT and seed, for NATS in operator mode. CertFile and KeyFile are a
-	// client certificate, and CAFile replaces the system's authorities. All are read for each
-	// connection.
+	// The NATS server.
+	URL string `env:"NATS_URL" envDefault:"nats://127.0.0.1:4222"`
+	// The credentials for NATS.
+	User     string        `env:"NATS_USER"`
+	Password config.Secret `env:"NATS_PASSWORD"`
+	// PasswordFile replaces Password, and is read again for each connection.
+	PasswordFile string `env:"NATS_PASSWORD_FILE"`
+	// A user's JWT and seed, for NATS in operator mode.
 	CredsFile string `env:"NATS_CREDS_FILE"`
-	CertFile  string `env:"NATS_TLS_CERT_FILE"`
-	KeyFile   string `env:"NATS_TLS_KEY_FILE"`
-	CAFile    string `env:"NATS_TLS_CA_FILE"`
-	// Installation names the owner of the streams, and is the same for all services of a stack. It
-	// is a setting because it must outlive the databases.
+	// A client certificate and its key, as PEM.
+	CertFile string `env:"NATS_TLS_CERT_FILE"`
+	KeyFile  string `env:"NATS_TLS_KEY_FILE"`
+	// The authorities of the server's certificate, as PEM. Default: the system's.
+	CAFile string `env:"NATS_TLS_CA_FILE"`
+	// [Names the streams' owner](../operate/nats.md#installations); the same in all services.
+	//
+	// It is a setting because it must outlive the databases.
 	Installation string `env:"NATS_INSTALLATION"`
-	// StreamBytes limits the size of each stream on disk; 0 means 8 GiB.
+	// Size limit of each stream in bytes, at least 64 KiB; processed events are
+	// [trimmed](../operate/plugin.md#outboxes-and-streams) long before it, and at the limit new ones wait in
+	// the outbox. Default: 8 GiB. Single binary: yes.
+	//
+	// Zero means the default.
 	StreamBytes int64 `env:"NATS_STREAM_MAX_BYTES"`
-	// StreamReplicas is the number of servers that store each stream; 0 leaves the number
-	// unchanged.
+	// Servers of a NATS cluster that keep each stream: 1, 3 or 5. Default: unchanged.
+	//
+	// Zero leaves the number unchanged.
 	StreamReplicas int `env:"NATS_STREAM_REPLICAS" should:"1, 3 or 5"`
 	// Name is the service's name. NATS shows it in its monitoring, and it is the first token of the
 	// client's inbox subject.

@@ -15,9 +15,9 @@ import (
 
 	"noteworks.dev/services/internal/embeddednats"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 
@@ -210,6 +210,7 @@ func TestDriftIsCorrected(t *testing.T) {
 		"per subject": func(c *jetstream.StreamConfig) { c.MaxMsgsPerSubject = 1 },
 		"bytes":       func(c *jetstream.StreamConfig) { c.MaxBytes = 1 << 20 },
 		"no ack":      func(c *jetstream.StreamConfig) { c.NoAck = true },
+		"direct gets": func(c *jetstream.StreamConfig) { c.AllowDirect = true },
 		"transform": func(c *jetstream.StreamConfig) {
 			c.SubjectTransform = &jetstream.SubjectTransformConfig{Source: "ws.*.note.v1.>", Destination: "elsewhere.{{wildcard(1)}}.>"}
 		},
@@ -223,7 +224,8 @@ func TestDriftIsCorrected(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 		if got := streamConfig(t, js); got.MaxAge != want.MaxAge || got.Discard != want.Discard || got.Subjects[0] != want.Subjects[0] ||
-			got.MaxMsgsPerSubject != want.MaxMsgsPerSubject || got.MaxBytes != want.MaxBytes || got.NoAck || got.SubjectTransform != nil {
+			got.MaxMsgsPerSubject != want.MaxMsgsPerSubject || got.MaxBytes != want.MaxBytes || got.NoAck ||
+			got.SubjectTransform != nil || got.AllowDirect {
 			t.Errorf("%s is not corrected: %+v", name, got)
 		}
 	}

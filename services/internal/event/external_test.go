@@ -12,9 +12,9 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 func must[T any](value T, err error) T {

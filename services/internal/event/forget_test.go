@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/telemetry"
 )
 
 const deleted = "0190a5b4-0000-7000-8000-00000000000d"

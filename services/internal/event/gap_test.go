@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 // heldTail is a tail that the test can stop between two events, or before it begins to read.

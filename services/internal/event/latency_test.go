@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/proxy"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // The declared streams. USER and NOTE have one writer each: the outbox of the owning service.
@@ -201,6 +201,7 @@ func drift(have, want jetstream.StreamConfig) []string {
 	differ("max_msg_size", have.MaxMsgSize != want.MaxMsgSize)
 	differ("max_consumers", have.MaxConsumers > 0)
 	differ("duplicate_window", have.Duplicates != want.Duplicates)
+	differ("allow_direct", have.AllowDirect) // the client would read by a subject that it may not use
 	differ("no_ack", have.NoAck)
 	differ("sealed", have.Sealed)
 	differ("subject_transform", have.SubjectTransform != nil)
@@ -221,7 +222,7 @@ func corrected(have, want jetstream.StreamConfig) jetstream.StreamConfig {
 	maps.Copy(metadata, want.Metadata)
 	want.Placement, want.Metadata = have.Placement, metadata
 	want.Description, want.Compression = have.Description, have.Compression
-	want.AllowDirect, want.DenyDelete, want.DenyPurge, want.AllowRollup = have.AllowDirect, have.DenyDelete, have.DenyPurge, have.AllowRollup
+	want.DenyDelete, want.DenyPurge, want.AllowRollup = have.DenyDelete, have.DenyPurge, have.AllowRollup
 	want.FirstSeq = have.FirstSeq
 	want.AllowAtomicPublish = want.AllowAtomicPublish || have.AllowAtomicPublish
 	want.AllowMsgTTL = have.AllowMsgTTL

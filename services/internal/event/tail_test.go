@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/telemetry"
 )
 
 const timeout = 60 * time.Second

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // checkFiles is how often a certificate's files are looked at.

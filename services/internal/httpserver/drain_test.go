@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

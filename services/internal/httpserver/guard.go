@@ -12,7 +12,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // guard checks every request before a handler runs. Rejected requests appear in traces, logs and

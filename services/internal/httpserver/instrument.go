@@ -14,7 +14,7 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 	"go.opentelemetry.io/otel/trace"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // InstrumentOption changes Instrument.

@@ -25,7 +25,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

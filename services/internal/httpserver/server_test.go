@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestAPortInUseIsSaid(t *testing.T) {

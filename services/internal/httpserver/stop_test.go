@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestStopWaitsForRunningRequests(t *testing.T) {

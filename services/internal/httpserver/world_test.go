@@ -13,8 +13,8 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 func logged(t *testing.T) (*telemetry.Telemetry, *servicetest.Log) {

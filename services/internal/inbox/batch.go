@@ -20,7 +20,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // job is one delivery in a batch.
@@ -245,7 +245,7 @@ func (w *worker) span(j *job) trace.Span {
 			semconv.MessagingDestinationName(w.cfg.Stream),
 			semconv.MessagingConsumerGroupName(w.cfg.Consumer),
 			semconv.MessagingMessageID(j.Event.ID),
-			attribute.String("event_type", j.Event.Type),
+			telemetry.EventTag.String(j.Event.Type),
 			attribute.Int64("noteworks.event.attempt", int64(j.Attempt)),
 		)
 	}

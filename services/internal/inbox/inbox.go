@@ -36,7 +36,7 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 //go:embed migrations/*.sql

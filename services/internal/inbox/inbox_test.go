@@ -17,9 +17,9 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestEachEventTakesEffectOnceAndInOrder(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 // One trace covers the transaction, two events and two handlers, including database statements.

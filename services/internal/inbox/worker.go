@@ -11,7 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/retry"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -15,10 +15,10 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

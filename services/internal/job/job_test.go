@@ -16,11 +16,11 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 type greet struct{ Who string }

@@ -23,7 +23,7 @@ import (
 	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/retry"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -6,6 +6,10 @@ begin
 	-- Serialises services that start at the same time: concurrent updates of the catalogue would fail.
 	perform pg_advisory_xact_lock(hashtext('noteworks.grants'));
 
+	-- CloudNativePG 1.31 and later revoke it from public.
+	if not has_database_privilege(grantee, current_database(), 'connect') then
+		execute format('grant connect on database %I to %I', current_database(), grantee);
+	end if;
 	execute format('grant usage on schema public to %I', grantee);
 	execute format('revoke create on schema public from %I', grantee);
 

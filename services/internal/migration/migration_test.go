@@ -106,6 +106,23 @@ func TestOfTwoMigrationsAtOnceOneRunsAndOneWaits(t *testing.T) {
 	}
 }
 
+// CloudNativePG 1.31 creates its databases so.
+func TestTheServiceConnectsToADatabaseThatIsClosedToPublic(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t)
+	w.Exec(t, `do $$ begin execute format('revoke connect on database %I from public', current_database()); end $$`)
+	if err := migration.Apply(t.Context(), w.Config, schema()); err != nil {
+		t.Fatal(err)
+	}
+	conn, err := pgx.Connect(t.Context(), w.Config.URL.Reveal())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := conn.Close(t.Context()); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestMigrationsOfSeveralPackagesAreOneSequence(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t)

@@ -9,9 +9,9 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/telemetry"
 )
 
 func benchWorld(b *testing.B) *world {

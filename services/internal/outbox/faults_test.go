@@ -19,10 +19,10 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 // underLoad runs fault while events of four keys are written, and then requires that the stream

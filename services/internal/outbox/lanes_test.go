@@ -12,7 +12,7 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // BenchmarkLanes compares one order of events with four: for two replicas that commit groups as fast

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // errStopped ends the relay after Stop, when all committed events are published.

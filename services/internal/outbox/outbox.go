@@ -12,6 +12,11 @@
 // Any part may crash at any time, because only the stream records what is published: each message
 // carries the outbox's position, and the last message is the cursor.
 //
+// The relay receives the events of its own process in memory, and polls the table for the others. It trims up to a
+// place that all consumers in event.ConsumersOf have passed; they are declared there because a service may not list
+// them. It waits for no gateway: one that has fallen behind notices the gap, and tells its clients to resync. A
+// database that was recovered to an earlier time uses positions again, which gateways recognise by the events' times.
+//
 // Imports gorm, pgx and the internal packages event, pg and telemetry. Knows nothing of users or
 // notes.
 package outbox
@@ -28,7 +33,7 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 //go:embed migrations/*.sql

@@ -14,9 +14,9 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestWhatIsCommittedIsPublishedInOrder(t *testing.T) {

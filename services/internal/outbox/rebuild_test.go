@@ -9,7 +9,7 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // idle returns an outbox that never relays, like a replica on standby.

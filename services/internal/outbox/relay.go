@@ -6,14 +6,13 @@ import (
 	"log/slog"
 	"time"
 
-	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/propagation"
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 	"go.opentelemetry.io/otel/trace"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (
@@ -252,7 +251,7 @@ func (r *relay) span(e *event.Event) trace.Span {
 			semconv.MessagingOperationTypeSend,
 			semconv.MessagingDestinationName(r.cfg.Stream),
 			semconv.MessagingMessageID(e.ID),
-			attribute.String("event_type", e.Type),
+			telemetry.EventTag.String(e.Type),
 		)
 	}
 	carrier := propagation.MapCarrier{}

@@ -10,8 +10,8 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

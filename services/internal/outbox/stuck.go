@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // takesNothing is how long an available stream may store nothing, without an error, before it is

@@ -13,9 +13,9 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/migration"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 // told collects the reasons for waiting, without duplicates.

@@ -37,21 +37,29 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/preflight"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // Config configures the access to a service's database.
 type Config struct {
-	URL        config.Secret `env:"DATABASE_URL,required" should:"the service's own role: postgres://role:password@host/database"`
+	// The URL with the serving role.
+	URL config.Secret `env:"DATABASE_URL,required" should:"the service's own role: postgres://role:password@host/database"`
+	// The URL with the owner's role.
 	MigrateURL config.Secret `env:"MIGRATE_DATABASE_URL" should:"the owner's role: postgres://owner:password@host/database"`
 	// The files that contain the URLs, if any. They are read again for each connection, so that a
 	// rotated password needs no restart.
-	URLFile        string        `env:"DATABASE_URL_FILE"`
-	MigrateURLFile string        `env:"MIGRATE_DATABASE_URL_FILE"`
-	MaxConns       int32         `env:"DATABASE_MAX_CONNS" envDefault:"16" should:"a whole number of connections, at least 2"`
-	AcquireTimeout time.Duration `env:"DATABASE_ACQUIRE_TIMEOUT" envDefault:"250ms"` // for any answer of the server
-	LockTimeout    time.Duration `env:"DATABASE_LOCK_TIMEOUT" envDefault:"250ms"`    // for a row that another transaction has locked
-	SlowQuery      time.Duration `env:"DATABASE_SLOW_QUERY" envDefault:"500ms"`      // slower statements are logged
+	URLFile        string `env:"DATABASE_URL_FILE"`
+	MigrateURLFile string `env:"MIGRATE_DATABASE_URL_FILE"`
+	// Size of the connection pool, of which one person gets [a quarter](../operate/fair-shares.md); a service
+	// opens [four more](../operate/postgresql.md#connections).
+	MaxConns int32 `env:"DATABASE_MAX_CONNS" envDefault:"16" should:"a whole number of connections, at least 2"`
+	// If the database does not respond for this long, requests that wait for a connection get 503. While it
+	// responds, they wait for their turn.
+	AcquireTimeout time.Duration `env:"DATABASE_ACQUIRE_TIMEOUT" envDefault:"250ms"`
+	// Longest wait for a locked row, or twice that behind another request that waits; then the response is 503.
+	LockTimeout time.Duration `env:"DATABASE_LOCK_TIMEOUT" envDefault:"250ms"`
+	// Statements that take longer are logged, without their values.
+	SlowQuery time.Duration `env:"DATABASE_SLOW_QUERY" envDefault:"500ms"`
 
 	Schema Schema           `env:"-"`
 	Now    func() time.Time // nil means time.Now

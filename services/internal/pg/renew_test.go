@@ -13,8 +13,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestAURLFromAFileKeepsItsClientCertificate(t *testing.T) {

@@ -13,10 +13,10 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 func secret(s string) config.Secret { return config.Secret(s) }

@@ -10,9 +10,9 @@ import (
 
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestTheDatabaseMayBeBehindPgBouncer(t *testing.T) {

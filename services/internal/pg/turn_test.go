@@ -11,8 +11,8 @@ import (
 
 	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestOrdinaryFlowsLeaveConnectionsToInteractiveAndExemptWork(t *testing.T) {

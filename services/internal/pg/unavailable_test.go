@@ -21,10 +21,10 @@ import (
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

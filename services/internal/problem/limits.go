@@ -8,7 +8,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // CountLimits returns a function that counts errors with the code "<limit>-limit-reached", which

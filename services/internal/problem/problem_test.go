@@ -18,7 +18,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // answer is the response to an error, with the log.

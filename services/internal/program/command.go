@@ -14,8 +14,8 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/version"
+	"noteworks.dev/services/telemetry"
 )
 
 // Exit statuses of a program.
@@ -34,6 +34,8 @@ type Program struct {
 	Serve Run
 	// Commands are the additional commands.
 	Commands []Command
+	// ChildMemory is what a process that the service starts may need of the container's memory.
+	ChildMemory int64
 }
 
 // Run runs one command of a program until it is done or ctx ends. It writes logs to logs.
@@ -49,7 +51,7 @@ type Command struct {
 // the process gets a signal to stop, and then exits.
 func Main(p Program) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	limitMemory(os.DirFS("/"), os.LookupEnv)
+	limitMemory(os.DirFS("/"), os.LookupEnv, p.ChildMemory)
 	status := p.Execute(ctx, os.Args[1:], os.LookupEnv, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status)

@@ -10,12 +10,12 @@ import (
 
 // Config holds the settings that every service has. Embed it.
 type Config struct {
+	// `/livez`, `/readyz` and `/metrics`; never make it public.
 	OpsAddr string `env:"OPS_ADDR" envDefault:":8083" should:"an address such as :8083"`
-	// OpsPprof adds Go's profiles to that port.
+	// Adds [Go's profiles](performance.md#profiling) to that port. Single binary: yes.
 	OpsPprof bool `env:"OPS_PPROF" should:"true or false"`
 	NATS     event.Config
-	// ShutdownLinger is how long a stopping service keeps its ports open while clients reconnect
-	// elsewhere.
+	// How long a service still responds after SIGTERM while it sends callers to other replicas.
 	ShutdownLinger time.Duration `env:"SHUTDOWN_LINGER" envDefault:"2s"`
 
 	// Listeners are open already, by their address. The service serves on them instead of binding

@@ -10,8 +10,8 @@ import (
 	"gorm.io/gorm" //nolint:depguard // only a transaction shows whether it waits
 
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestAPostThatOnlyReadsDoesNotWaitForAReplica(t *testing.T) {

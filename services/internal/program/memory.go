@@ -17,12 +17,16 @@ const (
 
 // limitMemory sets the garbage collector's memory limit to the container's limit minus a tenth for
 // other memory. Go detects the number of processors itself, but not the memory limit. GOMEMLIMIT
-// takes precedence.
-func limitMemory(root fs.FS, lookup config.LookupFunc) {
+// takes precedence. The part of a child is left out, if enough remains. The chart's kit.goMemoryLimit does the same.
+func limitMemory(root fs.FS, lookup config.LookupFunc, child int64) {
+	const enough = 256 << 20
 	if set, ok := lookup("GOMEMLIMIT"); ok && set != "" {
 		return
 	}
 	if limit := ContainerMemory(root); limit > 0 {
+		if limit-child >= enough {
+			limit -= child
+		}
 		debug.SetMemoryLimit(limit - limit/10) // memory outside the heap: code, thread stacks, page cache
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // noted is a part that records its calls in did.

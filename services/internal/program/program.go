@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // flushTimeout limits the export of the last spans at a stop.

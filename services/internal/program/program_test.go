@@ -11,7 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 type settings struct {

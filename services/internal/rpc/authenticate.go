@@ -14,6 +14,9 @@ const (
 // Callers configures how an internal port identifies callers: by preconfigured tokens or by
 // Kubernetes service accounts.
 type Callers struct {
+	// Callers by fixed token: `operator=<token>,note=<token>`; `oncall` may use the [on-call
+	// commands](../operate/plugin.md#on-call-commands), `backup` may back up and restore, `admin` both.
+	// Default: this or the next.
 	Tokens   config.Secret `env:"RPC_CALLERS" should:"a list such as note=<token>"`
 	Accounts ServiceAccounts
 }

@@ -18,7 +18,7 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/retry"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestOnlyIdempotentCallsAreTriedAgainAndOnlyWhenNobodyWasThere(t *testing.T) {

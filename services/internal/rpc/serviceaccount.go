@@ -17,16 +17,18 @@ import (
 // ServiceAccounts configures the identification of callers by the tokens that Kubernetes projects
 // into their pods.
 type ServiceAccounts struct {
-	// List maps names to accounts: "note=<namespace>/<service account>,operator=…". A name may have
-	// several accounts.
+	// Callers by Kubernetes service account: `note=<namespace>/<service account>,operator=…`.
+	//
+	// A name may have several accounts.
 	List string `env:"RPC_SERVICE_ACCOUNTS" should:"a list such as note=<namespace>/<service account>"`
-	// Audience is the required audience of a token. It is unique for each service.
+	// Audience of those accounts' tokens: `noteworks-user`, `noteworks-note`. Default: required with
+	// `RPC_SERVICE_ACCOUNTS`.
 	Audience string `env:"RPC_TOKEN_AUDIENCE"`
-	// Issuer is the required issuer of a token. If empty, the API server's discovery document gives
-	// it.
+	// Issuer of the tokens. Default: from the cluster.
 	Issuer string `env:"RPC_TOKEN_ISSUER"`
-	// The address of the published keys, and the credentials for it.
-	ClusterURL       string `env:"RPC_CLUSTER_URL" envDefault:"https://kubernetes.default.svc"`
+	// API server that publishes the keys of the tokens.
+	ClusterURL string `env:"RPC_CLUSTER_URL" envDefault:"https://kubernetes.default.svc"`
+	// The service's own token for the API server, and its certificate authority.
 	ClusterTokenFile string `env:"RPC_CLUSTER_TOKEN_FILE" envDefault:"/var/run/noteworks/cluster/token"`
 	ClusterCAFile    string `env:"RPC_CLUSTER_CA_FILE" envDefault:"/var/run/noteworks/cluster/ca.crt"`
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // readAgain is how often a token's file is read although it looks unchanged.

@@ -28,12 +28,10 @@ func NewPack(to io.Writer, of archive.Workspace) (Pack, error) {
 
 // Source returns what an archive says about its workspace, from the descriptions of the two services.
 func Source(slug string, user, note Description) archive.Workspace {
-	source := archive.Workspace{Slug: slug, Title: user.Title, DataID: user.Data.GetIdentity().GetId()}
-	if canCount := user.Access != nil && note.HasWebhooks == (note.Webhooks > 0); canCount {
-		apps := user.Access.GetConnectedApps()
-		source.NotArchived = &archive.NotArchived{Webhooks: note.Webhooks, ConnectedApps: apps}
+	return archive.Workspace{
+		Slug: slug, Title: user.Title, DataID: user.Data.GetIdentity().GetId(),
+		NotArchived: &archive.NotArchived{Webhooks: note.Webhooks, ConnectedApps: user.Access.GetConnectedApps()},
 	}
-	return source
 }
 
 // about explains the archive to whoever unpacks it.

@@ -12,8 +12,8 @@ import (
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/version"
+	"noteworks.dev/services/telemetry"
 )
 
 type service struct {

@@ -38,17 +38,17 @@ type Description struct {
 	IdentityProvider string
 	// SendsMail and SendsPush are settings of the user service, which a move checks.
 	SendsMail, SendsPush bool
-	// Access is only from the user service, and nil from 0.7.0 and earlier releases.
+	// Access is only from the user service.
 	Access *archivev1.Access
 	// Errands are only from the user service; see Join.
 	Errands []*archivev1.Errand
 	// Version is that of the service. Only the client gets it.
 	Version string
-	// Data is nil from releases before 0.5.0.
+	// Data is the identity of what the service has.
 	Data *workspacev1.DataState
 	// The others are only from the note service. Indexing means that restored notes wait for the search index.
 	Indexing, HasWebhooks, WebhooksDisabled bool
-	// Webhooks is their number. It is 0 from 0.7.0 and earlier releases.
+	// Webhooks is their number.
 	Webhooks int32
 }
 

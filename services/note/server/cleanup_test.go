@@ -9,7 +9,6 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/note/internal/file"
@@ -25,6 +24,7 @@ import (
 	"noteworks.dev/services/note/internal/usage"
 	"noteworks.dev/services/note/internal/webhook"
 	"noteworks.dev/services/note/server"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
+	"golang.org/x/sys/unix"
 	"golang.org/x/time/rate"
 
 	"noteworks.dev/services/internal/bucket"
@@ -25,48 +28,63 @@ import (
 // as NAME_FILE.
 type Config struct {
 	program.Config
+	// The port for REST; only the gateway's is public.
 	HTTPAddr string `env:"HTTP_ADDR" envDefault:":8081" should:"an address such as :8081"`
-	RPCAddr  string `env:"RPC_ADDR" envDefault:":8082" should:"an address such as :8082"`
+	// Internal port: Connect, gRPC and gRPC-Web.
+	RPCAddr string `env:"RPC_ADDR" envDefault:":8082" should:"an address such as :8082"`
 
 	Callers  rpc.Callers
 	Database pg.Config
-	// User is the user service's internal port, for its directory and the public keys of access
-	// tokens.
+	// The user service, for people's names and signing keys. The timeout limits a call, retries included.
 	User rpc.Config `envPrefix:"USER_RPC_"`
 
-	// FilesURL is the folder or bucket for the contents of files; see package bucket. Empty is the
-	// database.
+	// A [folder or bucket](#where-files-are-stored) for the files in notes; without it, they are in the
+	// database. Single binary: yes.
 	FilesURL string `env:"FILES_URL"`
-	// FilesPreviousURL is an earlier FilesURL in which the service may still delete.
+	// The exact earlier `FILES_URL`, so that the service deletes the files there after a
+	// [move](../operate/plugin.md#move-files); never set it in a copy of an installation. Single binary: yes.
 	FilesPreviousURL string `env:"FILES_PREVIOUS_URL"`
-	// FilesRetention is how far back the database can be recovered and still find its files.
+	// How long [deleted files](#deleted-files) stay in the folder or bucket; set it to the age of your oldest
+	// database backup. Single binary: yes.
 	FilesRetention time.Duration `env:"FILES_RETENTION" envDefault:"720h"`
-	// InstallationID tells this installation from a copy that has the same FilesURL.
+	// Tells this installation from a copy with the same `FILES_URL`; the same in all replicas. The single
+	// binary [derives it](../operate/serve.md#copy-the-data-folder) from its data folder. Default: on
+	// Kubernetes, the UID of the service account.
 	InstallationID string `env:"INSTALLATION_ID"`
+	// A folder for the compiled PDF reader, which may be lost at any time; without one, indexing a PDF takes ten
+	// seconds longer. Default: `noteworks` in the user's cache folder. Single binary: yes.
+	CacheDir string `env:"CACHE_DIR"`
 	// Reserve is the space that files must leave free on the database's disk; nil for none. Only the
 	// single binary sets it, because no other program can see that disk.
 	Reserve *disk.Reserve `env:"-"`
-	// UploadRate and BackupRate limit all uploads and all backups of this replica, in MB a second. 0 is
-	// no limit.
+	// Limit of all uploads to one replica together, so that [edits stay fast](performance.md); `0` is no limit.
+	// Single binary: yes.
 	UploadRate int `env:"UPLOAD_MB_PER_SECOND" envDefault:"20"`
+	// The same for all [backups](archive.md#speed), downloads of an archive and `restore --compare`. Single
+	// binary: yes.
 	BackupRate int `env:"BACKUP_MB_PER_SECOND" envDefault:"20"`
-	// Outbound says which private addresses webhooks may reach.
+	// Private networks that webhooks may reach, separated by commas, such as `10.1.2.0/24`. Single binary: yes.
 	Outbound outbound.Config
-	// WebhooksDisabled means that nobody can create a webhook, and none is sent.
+	// `true`: nobody can create a [webhook](../use/webhooks.md), and none is sent; the chart sets that unless
+	// `webhooks.enabled` is set. Single binary: yes.
 	WebhooksDisabled bool `env:"WEBHOOKS_DISABLED" envDefault:"false"`
-	// WebhooksPaused means that none is sent, and that their deliveries wait.
+	// `true`: no webhook is sent, and deliveries wait for up to a week; the chart sets that in a
+	// [rehearsal](../operate/install.md#rehearsal). Single binary: yes.
 	WebhooksPaused bool `env:"WEBHOOKS_PAUSED" envDefault:"false"`
-	// WebhooksSecret encrypts the addresses and secrets of webhooks in the database. Several are separated
-	// by commas: the first encrypts, the others only decrypt.
+	// Encrypts the addresses and secrets of webhooks in the database: 32 characters or more. To rotate it, set
+	// the new one, a comma and the old one; a day later the new one alone.
 	WebhooksSecret config.Secret `env:"WEBHOOKS_SECRET" should:"32 characters or more, without commas; to replace it, the new one, a comma and the old one"`
-	// PublicURL begins the links in webhooks; empty for the address at which each was created.
+	// The base of the links in webhooks; without it, the address at which each was created. Single binary:
+	// `--url`.
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
-	// TrashRetention is how long a note stays in the trash.
+	// Age at which notes in the trash are deleted, unless the workspace's policy says otherwise.
 	TrashRetention time.Duration `env:"TRASH_RETENTION" envDefault:"720h"`
-	// RequestTimeout is the deadline of a request to the API. The indexer gets twice as long for a transaction.
+	// Limit of a request to the API, and of internal calls if it is longer; the search indexer gets twice as
+	// long for a transaction. Keep the gateway's `REQUEST_TIMEOUT` about 2 s longer. Default: `10s`.
+	//
 	// Zero means httpserver.RequestTimeout.
 	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT"`
-	// ShutdownGrace is the maximum duration of a stop.
+	// Limit of the whole stop, `SHUTDOWN_LINGER` included.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
 	// JobPollInterval is how often idle job queues are read; 0 means a second. Only tests set it.
 	JobPollInterval time.Duration `env:"-"`
@@ -108,6 +126,19 @@ func (c *Config) installation() string {
 	}
 	_, _, _ = jwt.NewParser().ParseUnverified(c.User.Token.Reveal(), &claims) // elsewhere, our token is no JWT
 	return cmp.Or(c.InstallationID, claims.Kubernetes.Account.UID, "unnamed")
+}
+
+// cache returns the folder for extract.Text, or nothing if none can be written.
+func (c *Config) cache() string {
+	folder := c.CacheDir
+	if usual, err := os.UserCacheDir(); folder == "" && err == nil {
+		folder = filepath.Join(usual, "noteworks")
+	}
+	if os.MkdirAll(folder, 0o700) != nil || unix.Access(folder, unix.W_OK) != nil {
+		return ""
+	}
+	folder, _ = filepath.Abs(folder) // it exists
+	return folder
 }
 
 func (c *Config) webhookKeys() secret.Keys { return secret.ParseKeys(c.WebhooksSecret.Reveal()) }

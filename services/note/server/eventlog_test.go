@@ -12,8 +12,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/telemetry"
 )
 
 // heard receives the note service's events like the gateway.

@@ -118,6 +118,9 @@ func TestAFileIsSentInPartsAndReadInAny(t *testing.T) {
 		t.Errorf("HEAD: %v", head.Header)
 	}
 	list := read[noterest.FileList](ann.do("GET", notes+"/"+n.Id+"/files", nil).Want(http.StatusOK)).Items
+	if len(list) == 1 {
+		f.Search = list[0].Search // only the list has it
+	}
 	if len(list) != 1 || list[0] != f || f.Name != "Pläne & mehr.bin" {
 		t.Errorf("the note's files: %+v", list)
 	}

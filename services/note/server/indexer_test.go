@@ -11,12 +11,12 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/server"
+	"noteworks.dev/services/telemetry"
 )
 
 const countMarks = "select count(*) from note_search_queue"
@@ -163,16 +163,14 @@ func TestAChangeOrADeletionDuringANotesTurnReachesTheIndex(t *testing.T) {
 	}
 }
 
-func TestTheDocumentsAndJobsOfEarlierReleasesReachTheIndexer(t *testing.T) {
+func TestTheJobsOfEarlierReleasesReachTheIndexer(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	ann := w.person("Ann")
 	w.indexed(ann.writes("Walrus", ""))
 	const addJob = `insert into river_job (kind, queue, args, max_attempts, metadata)
 		values ('%s', 'slow', '{}', 9, jsonb_build_object('workspace', current_setting('noteworks.workspace_id')))`
-	for _, statement := range []string{
-		"update note_search set doc = 'old'", fmt.Sprintf(addJob, "reindex"), fmt.Sprintf(addJob, "reindex-2"),
-	} {
+	for _, statement := range []string{fmt.Sprintf(addJob, "reindex"), fmt.Sprintf(addJob, "reindex-2")} {
 		w.db.Exec(t, "update note_search set doc = ''")
 		err := w.database().In(t.Context(), note.WorkspaceID(w.workspace), func(tx *gorm.DB) error {
 			return tx.Exec(statement).Error

@@ -1,7 +1,9 @@
 package server_test
 
 import (
+	"context"
 	"net/http"
+	"sync"
 	"testing"
 
 	"connectrpc.com/connect"
@@ -62,5 +64,36 @@ func TestAGuestSeesAQuoteOnlyWhileTheNoteHasItsWords(t *testing.T) {
 		if got := lena.comments(thread.Id, "Hm").GetQuote(); got != c.want {
 			t.Errorf("beside %q, the answer to a reply quotes %q", c.body, got)
 		}
+	}
+}
+
+// The user service revokes a link whose note is present and has no reader who may share it.
+func TestTheOwnerNeverSeemsToHaveLostANoteThatIsBeingRestored(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	n := ann.writes("Offer", "")
+	asked := &notev1.ListReadersRequest{WorkspaceId: w.workspace, NoteId: n.Id, PersonIds: []string{ann.id}}
+	calls := ann.guestOf(n.Id).calls
+	ctx, stop := context.WithCancel(t.Context())
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	defer stop()
+	for range 4 {
+		asking.Go(func() {
+			for ctx.Err() == nil {
+				ask := connect.NewRequest(asked)
+				ask.Header().Set("Authorization", "Bearer "+operatorToken)
+				res, err := calls.ListReaders(t.Context(), ask)
+				if err != nil || res.Msg.GetPresent() && len(res.Msg.GetReaders()) == 0 {
+					t.Errorf("the note is present, and its owner does not see it: %v", err)
+					return
+				}
+			}
+		})
+	}
+	for range 15 {
+		ann.trashes(n.Id)
+		ann.restores(n.Id)
 	}
 }

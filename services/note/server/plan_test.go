@@ -70,6 +70,21 @@ func TestTheVariantsOfAMistypedWordAreLookedUpInTheIndex(t *testing.T) {
 	}
 }
 
+func TestAWordOfFilesIsLookedUpInTheIndex(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	w.db.Exec(t, `insert into file_texts select $1, int4send(i), 'searchable', '', ('word' || i)::tsvector
+		from generate_series(1, 500) i`, w.workspace)
+
+	rows := w.rowsRead("file_texts", func(tx *gorm.DB) error {
+		_, err := postgres.Exec(tx, `select count(*) from file_text_matches('word77')`)
+		return err
+	})
+	if rows != 1 {
+		t.Errorf("it read %d files to find one", rows)
+	}
+}
+
 func TestATagWithItsSubtagsIsLookedUpInTheIndex(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

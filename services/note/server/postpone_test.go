@@ -42,7 +42,6 @@ func TestADocumentWaitsOnlyWhileSomebodyTypesInItsBody(t *testing.T) {
 			c.change(n)
 			var waits bool
 			err := db.In(t.Context(), in, func(tx *gorm.DB) error {
-				tx.Exec("select set_config('noteworks.indexer', 'on', true)")
 				if _, err := search.Extractor().Update(tx, in, []*index.Note{n}); err != nil {
 					return err
 				}

@@ -155,6 +155,25 @@ func TestAHiddenNoteIsInNoRowCountColumnOrOffer(t *testing.T) {
 	cleo.do("GET", notes+"/"+cards["Bill"].Id+"/properties", nil).Want(http.StatusNotFound)
 }
 
+func TestADeepViewFollowsTheTreeWithoutTheTrashAndIfAskedWithoutTemplates(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	top, cards := ann.board()
+	ann.writesBelow(ann.writesBelow(cards["Call"], "Step", ""), "Detail", "")
+	ann.w.indexed(ann.writesBelow(cards["Bill"], "Part", withProperties("status: Done")))
+	ann.writesBelow(cards["Ask"], "Gone", "")
+	ann.trashes(cards["Ask"].Id)
+	ann.changes(cards["Bill"], map[string]any{"tags": []string{"Template"}})
+	ann.requireRows(top.Id, "Call Bill Plain")
+	ann.requireRows(top.Id, "Call Step Detail Bill Part Plain", "deep", "true")
+	ann.requireRows(top.Id, "Call Step Detail Plain", "deep", "true", "noTemplates", "true")
+	ann.requireRows(cards["Bill"].Id, "Part", "noTemplates", "true")
+	offers := ann.do("GET", "/api/v1/properties?deep=true&noTemplates=true&parent="+top.Id, nil).Want(http.StatusOK)
+	if strings.Contains(string(offers.Body), "Done") {
+		t.Errorf("the offers have a template's value: %s", offers.Body)
+	}
+}
+
 func TestARestrictedNoteDecidesNeitherWhatACommaMeansNorTheColumnsForOthers(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)
@@ -327,38 +346,45 @@ func TestAnExportAddsNoLineBreakToANoteThatEndsWithItsProperties(t *testing.T) {
 	}
 }
 
-// BenchmarkRows reads the first page of a note with 10,000 children over HTTP.
+// BenchmarkRows reads the first page of 10,000 children over HTTP, and of as many descendants, ten below each note.
+// Those should take at most twice as long.
 func BenchmarkRows(b *testing.B) {
 	w := startWorld(b)
 	ann := w.person("Ann")
-	top := ann.writes("Board", "")
-	const children = ` from generate_series(1, 10000) i, lateral (select md5(i::text)::uuid as id) child`
-	w.db.Exec(b, `insert into notes select $1::uuid, id, $2::uuid, 'Card ' || id, '', '[]',
-		1, now(), now(), $2`+children, w.workspace, ann.id)
-	w.db.Exec(b, `insert into places (workspace_id, note_id, scope_id, parent_id, position)
-		select $1::uuid, id, $2::uuid, $2, i`+children, w.workspace, top.Id)
-	w.db.Exec(b, `insert into note_properties select $1::uuid, id, 1, jsonb_build_object('status', 'State ' || i % 5,
-		'due', (current_date + i % 365)::text,
-		'team', jsonb_build_array('Sales', 'Team ' || i % 7), 'note', id), 150`+children, w.workspace)
+	flat, deep := ann.writes("Board", ""), ann.writes("Tree", "")
+	w.grows(flat, 10_000, 10_000)
+	w.grows(deep, 10_000, 10)
+	w.db.Exec(b, `insert into note_properties select workspace_id, note_id, 1, jsonb_build_object(
+		'status', 'State ' || position % 5, 'due', (current_date + (position % 365)::int)::text,
+		'team', jsonb_build_array('Sales', 'Team ' || position % 7), 'note', note_id), 150
+		from places where parent_id is not null`)
+	w.db.Exec(b, `update notes set title = 'Card ' || md5(id::text)`)
 	w.db.Exec(b, `vacuum analyze`)
-	for name, path := range map[string]string{
-		"a table":         rowsAt(top.Id),
-		"sorted by title": rowsAt(top.Id, "sort", `[{"property":"file.name"}]`),
-		"filtered and sorted": rowsAt(top.Id, "sort", `[{"property":"due"}]`,
-			"filter", `[{"property":"team","operator":"contains","value":"Team 3"}]`),
-		"a board": rowsAt(top.Id, "groupBy", "status"),
-		"offers":  "/api/v1/properties?parent=" + top.Id,
+	for name, at := range map[string]func(top string) string{
+		"a table":         func(top string) string { return rowsAt(top) },
+		"sorted by title": func(top string) string { return rowsAt(top, "sort", `[{"property":"file.name"}]`) },
+		"filtered and sorted": func(top string) string {
+			return rowsAt(top, "sort", `[{"property":"due"}]`,
+				"filter", `[{"property":"team","operator":"contains","value":"Team 3"}]`)
+		},
+		"a board": func(top string) string { return rowsAt(top, "groupBy", "status") },
+		"offers":  func(top string) string { return "/api/v1/properties?parent=" + top },
 	} {
 		b.Run(name, func(b *testing.B) {
-			var took []time.Duration
+			var took [2][]time.Duration
 			for b.Loop() {
-				began := time.Now()
-				ann.in(b).do("GET", path, nil).Want(http.StatusOK)
-				took = append(took, time.Since(began))
+				for i, path := range []string{at(flat.Id), at(deep.Id) + "&deep=true"} {
+					began := time.Now()
+					ann.in(b).do("GET", path+"&noTemplates=true", nil).Want(http.StatusOK)
+					took[i] = append(took[i], time.Since(began))
+				}
 			}
-			slices.Sort(took)
-			b.ReportMetric(took[len(took)/2].Seconds()*1000, "p50-ms")
-			b.ReportMetric(took[len(took)*95/100].Seconds()*1000, "p95-ms")
+			slices.Sort(took[0])
+			slices.Sort(took[1])
+			middle := len(took[0]) / 2
+			b.ReportMetric(took[0][middle].Seconds()*1000, "children-p50-ms")
+			b.ReportMetric(took[0][len(took[0])*95/100].Seconds()*1000, "children-p95-ms")
+			b.ReportMetric(took[1][middle].Seconds()/took[0][middle].Seconds(), "descendants/children")
 			w.spans.Reset()
 		})
 	}

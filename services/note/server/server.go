@@ -9,6 +9,8 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
+	"os"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -30,7 +32,6 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	kitrpc "noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/admission"
@@ -38,7 +39,9 @@ import (
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/export"
+	"noteworks.dev/services/note/internal/extract"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/filetext"
 	"noteworks.dev/services/note/internal/follow"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/index"
@@ -61,9 +64,11 @@ import (
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
+	"noteworks.dev/services/note/internal/trust"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/usage"
 	"noteworks.dev/services/note/internal/webhook"
+	"noteworks.dev/services/telemetry"
 )
 
 const name = "note"
@@ -171,6 +176,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage, users rpc.Dire
 	job.Handle(s.jobs, job.Short, notifications.Remind)
 	job.Handle(s.jobs, job.Short, follows.Notify)
 	job.Handle(s.jobs, job.Short, task.Tasks{DB: db}.Remind)
+	job.Handle(s.jobs, job.Short, trust.Notes{DB: db}.Remind)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.HandOver)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Apply)
 	job.Handle(s.jobs, job.Short, leaving.Leavers{DB: db}.Leave)
@@ -189,12 +195,20 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage, users rpc.Dire
 	}
 	job.Handle(s.jobs, job.Short, sender.Encrypt)
 	s.jobs.SetWorkers(webhook.Send{}.Queue(), webhook.AtOnce)
+	texts := filetext.Texts{
+		DB: db, Storage: contents, Terms: search.FileTerms, Cache: s.cfg.cache(), Log: s.tel.Log,
+		LacksMemory: filetext.CheckMemory(program.ContainerMemory(os.DirFS("/")), debug.SetMemoryLimit(-1)),
+	}
+	job.Handle(s.jobs, job.Long, texts.Extract)
+	s.jobs.SetWorkers(filetext.Extract{}.Queue(), 1)
 
 	s.jobs.InEach(time.Minute, notification.Remind{}, notifications.ToRemind)
 	s.jobs.InEach(time.Minute, follow.Notify{}, follows.ToNotify)
 	s.jobs.InEach(time.Minute, task.Remind{}, task.Tasks{DB: db}.ToRemind)
+	s.jobs.InEach(time.Minute, trust.Remind{}, trust.Notes{DB: db}.ToRemind)
 	workspaces := func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) }
 	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, workspaces)
+	s.jobs.InEach(time.Hour, filetext.Extract{}, workspaces)
 	s.jobs.InEach(time.Hour, webhook.Encrypt{}, workspaces)
 	s.jobs.InEach(time.Hour, storage.DeleteObjects{}, contents.WithObjects)
 	s.jobs.Every(storage.KeepObjects, "delete-leftovers", contents.DeleteLeftovers)
@@ -217,6 +231,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Identities: &dataid.Store{DB: s.db}, Now: db.Now, Tasks: task.Tasks{DB: db},
 		Properties: property.Properties{DB: db, Admission: admit},
 		Follows:    follow.Follows{DB: db},
+		Trust:      trust.Notes{DB: db},
 		Pages:      publish.Pages{DB: db, Admission: admit, Files: files, Languages: &publish.Languages{}},
 	}
 	api.MCP = (&mcp.Tools{
@@ -298,6 +313,7 @@ const (
 func Program() program.Program {
 	return program.Program{
 		Name: name, Summary: "the service for notes, shares, revisions and search", Serve: Run,
+		ChildMemory: extract.Memory,
 		Commands: []program.Command{
 			program.Check(name, postgres.Schema(), checkFiles),
 			program.Migrate(name, postgres.Schema(), Migrations()...),

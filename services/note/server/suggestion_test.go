@@ -65,7 +65,14 @@ func TestASuggestionChangesTheTextOnceWhenAnEditorAcceptsIt(t *testing.T) {
 	if got := read[noterest.Thread](vic.do("GET", replace, nil)); !*got.Accepted || *got.Outdated || got.ResolvedBy.Name != "Ann" || *got.Replaces != "Monday" {
 		t.Errorf("the accepted thread is %+v", got)
 	}
-	bob.do("POST", replace+"/comments", map[string]any{"body": "Thanks"}).Want(http.StatusCreated) // reopens it
+	ann.do("PATCH", remove, map[string]any{"resolved": true}).Want(http.StatusOK)
+	for _, decided := range []string{replace, remove} {
+		replied := bob.do("POST", decided+"/comments", map[string]any{"body": "Thanks"}).Want(http.StatusCreated)
+		if got := read[noterest.Thread](replied); got.ResolvedAt == nil || got.ResolvedBy.Name != "Ann" {
+			t.Errorf("a reply has reversed the decision: %+v", got)
+		}
+		ann.do("PATCH", decided, map[string]any{"resolved": false}).Want(http.StatusOK)
+	}
 	for _, thread := range []string{replace, insert, remove} {
 		ann.do("POST", thread+"/accept", nil).Want(http.StatusOK)
 	}

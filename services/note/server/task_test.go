@@ -108,6 +108,22 @@ func TestATaskHasItsMarkdownItsParentAndWhetherItIsCancelled(t *testing.T) {
 	}
 }
 
+func TestUndoingATickBringsTheListedBoxBack(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	const text = "- [/] Pack\n- [-] Book"
+	n := w.indexed(ann.writes("Trip", text))
+	for _, listed := range append(ann.tasks("").Items, ann.tasks("done=true").Items...) {
+		for _, done := range []bool{!listed.Done, listed.Done, !listed.Done, listed.Done} {
+			ann.changesTask(listed, noterest.TaskChange{Done: &done}).Want(http.StatusOK)
+		}
+	}
+	if got := ann.reads(n.Id).Body; got != text {
+		t.Errorf("the text is %q", got)
+	}
+}
+
 func TestANoteThatIHaveArchivedIsNotInMyList(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

@@ -37,6 +37,7 @@ func (w *world) manyTasks(people []*person) {
 }
 
 // BenchmarkTasks reads pages of 50 over HTTP. It follows each list, and begins again at its end.
+// The target is 100 ms (p95).
 func BenchmarkTasks(b *testing.B) {
 	w := startWorld(b)
 	people := make([]*person, 100)

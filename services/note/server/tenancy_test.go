@@ -69,6 +69,8 @@ func (o operation) body() any {
 		return map[string]any{"timeZone": "Europe/Berlin"}
 	case strings.HasSuffix(o.path, "/owner"):
 		return map[string]any{"userId": newID()}
+	case o.method == "PUT" && (strings.HasSuffix(o.path, "/verification") || strings.HasSuffix(o.path, "/retirement")):
+		return map[string]any{}
 	case strings.HasSuffix(o.path, "/duplicate"):
 		return map[string]any{"below": true}
 	case strings.HasSuffix(o.path, "/reactions"):
@@ -165,6 +167,8 @@ func TestRowsOfAnotherWorkspaceDoNotExist(t *testing.T) {
 
 	tables := []string{"notes", "grants", "places", "scope_roles", "note_marks", "memberships", "groups", "note_threads", "notifications", "notification_levels", "note_files", "file_pieces", "file_objects", "note_revisions", "note_edits", "note_tags", "note_search", "note_usage", "idempotency_keys", "people", "workspaces", "river_job"}
 	tables = append(tables, "note_search_queue", "note_mentions", "follows", "followed_changes")
+	tables = append(tables, "file_texts", "file_parts")
+	w.done("extract-texts")
 	w.db.Exec(t, `insert into note_search_queue (workspace_id, note_id, due_at) values ($1, $2, 'infinity')`,
 		w.workspace, n.Id)
 	elsewhere := newID()

@@ -22,9 +22,9 @@ import (
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
 	kitrpc "noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 // userStandIn simulates the user service's directory and the published keys of tokens. It follows

@@ -9,13 +9,13 @@ import (
 
 	"noteworks.dev/services/internal/program"
 	kitrpc "noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/note/server"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

@@ -21,7 +21,7 @@ import (
 )
 
 // adjustments declares how a restored workspace may differ from its archive: by what the restore changes on
-// purpose, and by what is due right after it. docs/reference/archive.md has the same list.
+// purpose, and by what is due right after it. The package's comment has the same list.
 //
 // The rows of both sides pass the rule of their table, which removes the allowed difference. All else must be equal.
 type adjustments struct {

@@ -170,7 +170,7 @@ func (s *session) backUp(ctx context.Context, path string, from stack) (*archive
 }
 
 func (s *session) hasData(in stack) bool {
-	expected := s.dataID == "" || in.user.Data == nil || in.user.Data.GetIdentity().GetId() == s.dataID
+	expected := s.dataID == "" || in.user.Data.GetIdentity().GetId() == s.dataID
 	return s.salvage || expected && len(in.user.People) > 0 && !dataid.Differ(in.user.Data, in.note.Data)
 }
 

@@ -6,6 +6,28 @@
 // It prints the contents of an event only on request. Empty results are a sentence, and errors say
 // what to do. Imports cobra, connect, the generated clients, gocloud.dev, OpenTelemetry, command, retention, and the
 // internal packages archive, bucket, dataid, retry, transfer and version, and no service.
+//
+// # Restoring
+//
+// A restore verifies the whole file first, and both services write everything before either commits. It sends no
+// e-mails or notifications. Reminders by e-mail continue: until a person signs in, they are in English unless the
+// person chose a language, and link to PUBLIC_URL or the workspace's host name. A new workspace that forbids public
+// links counts as a copy, and writes only to people who have signed in there.
+//
+// A restore changes these things on purpose, and --compare allows them:
+//   - Sealed notes and notes in the trash are kept for at least seven days. The trash keeps its dates.
+//   - The archive's owner gets the notes of a person who was deleted during the backup, and is notified. That
+//     person's shares end, and so do the owner's shares of those notes.
+//   - A guest whose time is over is deactivated within an hour, and loses their tokens, links and invitations.
+//   - Tokens, links and invitations that expired 30 days ago are deleted within an hour.
+//   - The secret of an authenticator app is encrypted again, if the service has its old key.
+//   - People get the reminders of tasks that are due today.
+//   - The audit log replaces that of the new workspace, and gets the entry archive.restored. Entries beyond the
+//     retention are deleted within an hour. The first clean-up of old edits and versions also runs after an hour.
+//
+// Of two lists of sign-up domains, the common ones remain; if there are none, sign-up is by invitation. The report
+// counts nothing that has expired or is forbidden, but it counts links to notes in the trash. With -o json, its lines
+// are in report, and the number of second factors that do not work here is in unusableFactors.
 package cli
 
 import (

@@ -11,14 +11,14 @@ import (
 	"slices"
 )
 
-// FindNode returns the path of the program if it is Node.js 20.16 or later, and is empty otherwise.
+// FindNode returns the path of the program if it is Node.js 26 or later, and is empty otherwise.
 func FindNode(ctx context.Context, program string) string {
 	path, err := exec.LookPath(program)
 	if err != nil {
 		return ""
 	}
-	said, err := exec.CommandContext(ctx, path, "-p", "typeof process.getBuiltinModule").Output()
-	if err != nil || string(bytes.TrimSpace(said)) != "function" {
+	said, err := exec.CommandContext(ctx, path, "-p", "String(parseInt(process.versions.node) >= 26)").Output()
+	if err != nil || string(bytes.TrimSpace(said)) != "true" {
 		return ""
 	}
 	return path

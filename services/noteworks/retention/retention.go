@@ -2,6 +2,9 @@
 // only archives of the same data, installation and kind, and holds the one before a backup that has lost most of
 // its notes.
 //
+// An installation's id is the UID of the operator's namespace. The single binary derives it from the file
+// "installation", with its inode and time of birth. A hold is the file <archive>.hold, which contains its date.
+//
 // Imports the standard library.
 package retention
 

@@ -2,19 +2,22 @@ package server
 
 import (
 	"context"
+	"crypto/sha256"
 	"crypto/tls"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
+	"golang.org/x/time/rate"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // letsEncrypt is the short name of a well-known ACME service.
@@ -51,18 +54,70 @@ func (s *Server) certificates() *tls.Config {
 	issued := &autocert.Manager{
 		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist(host),
 		Email: s.options.ACMEContact, ExternalAccountBinding: s.options.ACMEBinding,
-		Cache: autocert.DirCache(filepath.Join(s.options.Data, "certificates")), Client: &acme.Client{DirectoryURL: directory, HTTPClient: s.options.ACMEClient},
+		Cache:  certificatesOf{autocert.DirCache(filepath.Join(s.options.Data, "certificates")), directory},
+		Client: &acme.Client{DirectoryURL: directory, HTTPClient: s.options.ACMEClient},
 	}
 	settings := issued.TLSConfig()
 	settings.MinVersion = tls.VersionTLS12
+	daily := rate.Sometimes{Interval: 24 * time.Hour}
 	settings.GetCertificate = func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 		found, err := issued.GetCertificate(hello)
 		if err != nil && hello.ServerName == host { // others ask for names that are not ours
 			s.log.Warn("there is no certificate for "+host, telemetry.Err(err))
 		}
-		return found, err
+		if err != nil || slices.Contains(hello.SupportedProtos, acme.ALPNProto) { // that of a challenge
+			return found, err
+		}
+		s.served.Store(found.Leaf)
+		if end := s.certificateEnd(); end != nil {
+			daily.Do(func() {
+				s.log.Warn("the certificate has not been renewed: port 443 of "+host+" must lead to this program",
+					"expires", *end)
+			})
+		}
+		return found, nil
 	}
 	return settings
+}
+
+// certificateEnd returns when the served certificate expires, if under a quarter of its lifetime is left. autocert
+// begins to renew it before that, and reports no failure.
+func (s *Server) certificateEnd() *time.Time {
+	now := time.Now
+	if s.options.Now != nil {
+		now = s.options.Now
+	}
+	leaf := s.served.Load()
+	if leaf == nil || leaf.NotAfter.Sub(now()) > leaf.NotAfter.Sub(leaf.NotBefore)/4 {
+		return nil
+	}
+	return &leaf.NotAfter
+}
+
+// certificatesOf keeps the certificates of each ACME service apart. They share the account's key, because an external
+// account binding may work only once.
+type certificatesOf struct {
+	folder    autocert.DirCache
+	directory string
+}
+
+func (c certificatesOf) name(key string) string {
+	if strings.HasPrefix(key, "acme_account") {
+		return key
+	}
+	return fmt.Sprintf("%s+%.4x", key, sha256.Sum256([]byte(c.directory)))
+}
+
+func (c certificatesOf) Get(ctx context.Context, key string) ([]byte, error) {
+	return c.folder.Get(ctx, c.name(key))
+}
+
+func (c certificatesOf) Put(ctx context.Context, key string, data []byte) error {
+	return c.folder.Put(ctx, c.name(key), data)
+}
+
+func (c certificatesOf) Delete(ctx context.Context, key string) error {
+	return c.folder.Delete(ctx, c.name(key))
 }
 
 func (s *Server) publicHost() string {

@@ -13,7 +13,7 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // applyWorkspaces makes the same call as the operator on a cluster.

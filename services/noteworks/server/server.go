@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -26,9 +27,9 @@ import (
 	"noteworks.dev/services/internal/embeddedpg"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/telemetry"
 	noteserver "noteworks.dev/services/note/server"
 	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/telemetry"
 	userserver "noteworks.dev/services/user/server"
 )
 
@@ -56,9 +57,10 @@ type Server struct {
 	postgres  *embeddedpg.Server
 	database  func(name, role, password string) string
 	log       *slog.Logger
-	tls       *tls.Config              // for certificates by ACME
-	ops       map[string]func() string // returns the address of a service's operations port, for started services
-	stops     []stop                   // of the started parts, in order
+	tls       *tls.Config                      // for certificates by ACME
+	served    atomic.Pointer[x509.Certificate] // the last one of them
+	ops       map[string]func() string         // returns the address of a service's operations port, for started services
+	stops     []stop                           // of the started parts, in order
 }
 
 // startTimeout limits the start of each service. On a cluster, services wait for their dependencies
@@ -273,6 +275,7 @@ func (s *Server) LaunchInProcess(
 			cfg.Now = s.options.Now
 			cfg.Listeners = s.listeners
 			cfg.JobPollInterval = s.options.JobPollInterval
+			cfg.CertificateEnd = s.certificateEnd
 			cfg.CheapPasswords = s.options.CheapPasswords
 			_, cfg.LocalPort, _ = net.SplitHostPort(s.addresses.gateway)
 			made, err := userserver.New(ctx, cfg, tel)

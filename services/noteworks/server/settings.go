@@ -160,7 +160,8 @@ func passesThrough(key string) bool {
 	if strings.TrimSuffix(key, "_FILE") == "NATS_STREAM_MAX_BYTES" {
 		return true
 	}
-	if strings.HasPrefix(key, "TRACES_") || strings.HasPrefix(key, "PAGE_") {
+	isOf := func(prefix string) bool { return strings.HasPrefix(key, prefix) }
+	if isOf("TRACES_") || isOf("PAGE_") || isOf("EMBED_") || isOf("CACHE_") {
 		return true
 	}
 	for _, prefix := range []string{"OTEL_", "LOG_", "SMTP_", "PUSH_", "OIDC_", "PASSWORD_", "RATE_LIMIT_", "AUDIT_", "FILES_", "UPLOAD_", "BACKUP_", "JAEGER_", "OPS_", "OUTBOUND_", "OAUTH_", "WEBHOOKS_"} {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"noteworks.dev/services/api/fold"
 )
 
 // completeNote offers titles for a command's first argument.
@@ -23,13 +25,13 @@ func (s *session) completeTitle(c *cobra.Command, _ []string, begun string) (tit
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	defer a.client.CloseIdleConnections()
+	defer a.Close()
 	ctx, cancel := context.WithTimeout(c.Context(), 3*time.Second)
 	defer cancel()
 	begun = strings.NewReplacer(`\`, "", `"`, "", "'", "").Replace(begun) // bash passes the quoting on
 	found, _ := a.list(ctx, url.Values{"q": {begun}}, pageSize)
 	for _, n := range found.Items {
-		if n.Title != "" && n.Title == printable(n.Title) && strings.HasPrefix(strings.ToLower(n.Title), strings.ToLower(begun)) {
+		if n.Title != "" && n.Title == printable(n.Title) && strings.HasPrefix(fold.Text(n.Title), fold.Text(begun)) {
 			titles = append(titles, n.Title)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/noteworks/client"
 )
 
 // copyOfNote is a text in an editor that never learns of other people's edits. It sends what differs between two saves
@@ -68,8 +69,9 @@ func (c *copyOfNote) send(ctx context.Context) error {
 		Note      note
 		Conflicts []conflict
 	}
-	err := c.api.call(ctx, http.MethodPost, "notes/"+c.id+"/changes/merge", c.sent, &answer)
-	if refused := new(refusal); errors.As(err, &refused) && refused.status < http.StatusInternalServerError {
+	err := c.api.Call(ctx, http.MethodPost, "notes/"+c.id+"/changes/merge", c.sent, &answer)
+	refused, ok := errors.AsType[*client.RefusalError](err)
+	if ok && refused.Status < http.StatusInternalServerError {
 		c.sent = nil // it was not made, and the next save may be one that can be
 	}
 	if err != nil {

@@ -76,7 +76,7 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 	}
 	node := importer.FindNode(ctx, o.node)
 	if node == "" && o.node != "" {
-		s.tell("Node.js 20.16 or later was not found. Without it, web pages take up to twenty times longer.")
+		s.tell("Node.js 26 or later was not found. Without it, web pages take up to twenty times longer.")
 	}
 	result, err := importer.Run(ctx, filepath.Join(o.web, "import.js"), paths, importer.Target{
 		URL: to.URL, Token: to.Token, Preview: o.preview, Progress: command.ProgressOn(s.Err).Share,

@@ -20,6 +20,7 @@ import (
 
 	"noteworks.dev/services/internal/secret"
 
+	"noteworks.dev/services/noteworks/client"
 	"noteworks.dev/services/noteworks/command"
 )
 
@@ -102,9 +103,9 @@ func (s *session) signIn(ctx context.Context, address string) error {
 		return fmt.Errorf("this is not a complete API token. Create one at %s/settings/account/apps", address)
 	}
 	a := newAPI(account{URL: address, Token: token})
-	defer a.client.CloseIdleConnections()
+	defer a.Close()
 	var me struct{ Name, Email string }
-	if err := a.call(ctx, http.MethodGet, "me", nil, &me); err != nil {
+	if err := a.Call(ctx, http.MethodGet, "me", nil, &me); err != nil {
 		return err
 	}
 	if err := keep(file, a.account); err != nil {
@@ -183,3 +184,11 @@ func (s *session) logout() *cobra.Command {
 		},
 	}
 }
+
+// api is a client of the workspace of an account.
+type api struct {
+	account
+	*client.Client
+}
+
+func newAPI(to account) *api { return &api{to, client.New(to.URL, to.Token)} }

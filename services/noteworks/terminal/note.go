@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/noteworks/command"
 )
 
@@ -20,6 +21,8 @@ type note struct {
 	ID, Title, Body, Excerpt, Role string
 	Version                        int
 	UpdatedAt                      time.Time
+	Retirement                     *struct{}
+	Verification                   *struct{ DueAt time.Time }
 	// all is what the API sent, which -o json prints.
 	all json.RawMessage
 }
@@ -33,6 +36,17 @@ func (n *note) UnmarshalJSON(text []byte) error {
 
 // MarshalJSON implements json.Marshaler.
 func (n *note) MarshalJSON() ([]byte, error) { return n.all, nil }
+
+// warning is empty unless a reader should not rely on the note.
+func (n *note) warning() string {
+	switch v := n.Verification; {
+	case n.Retirement != nil:
+		return "retired"
+	case v != nil && !v.DueAt.IsZero() && v.DueAt.Before(time.Now()):
+		return "overdue for review"
+	}
+	return ""
+}
 
 // pageSize is the largest page of the API.
 const pageSize = 100
@@ -58,7 +72,7 @@ func (a *api) list(ctx context.Context, query url.Values, most int) (noteList, e
 		}
 		query.Set("limit", strconv.Itoa(size))
 		var page noteList
-		if err := a.call(ctx, http.MethodGet, "notes?"+query.Encode(), nil, &page); err != nil {
+		if err := a.Call(ctx, http.MethodGet, "notes?"+query.Encode(), nil, &page); err != nil {
 			return noteList{}, err
 		}
 		if all = append(all, page.Items...); page.NextCursor == "" || most > 0 && len(all) >= most {
@@ -72,17 +86,17 @@ func (a *api) list(ctx context.Context, query url.Values, most int) (noteList, e
 var idOrAddress = regexp.MustCompile(`(?:^|/n/)([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:$|[/?#])`)
 
 // idOf returns the id of the note with this id, address or whole title. A title that several notes have is an error.
-// Archived notes count only if no other note has the title.
+// Titles that only look the same count if no note has the exact one.
 func (a *api) idOf(ctx context.Context, name string) (string, error) {
 	if found := idOrAddress.FindStringSubmatch(name); found != nil {
 		return found[1], nil
 	}
-	if strings.TrimSpace(name) == "" {
+	if fold.Text(name) == "" {
 		return "", command.Misused("the name of a note is empty")
 	}
-	ids, err := a.titled(ctx, name, "all")
+	ids, err := a.titled(ctx, name, strings.EqualFold)
 	if err == nil && len(ids) == 0 {
-		ids, err = a.titled(ctx, name, "archived")
+		ids, err = a.titled(ctx, name, func(x, y string) bool { return fold.Text(x) == fold.Text(y) })
 	}
 	if err != nil {
 		return "", err
@@ -96,19 +110,22 @@ func (a *api) idOf(ctx context.Context, name string) (string, error) {
 	return "", fmt.Errorf("%d notes have the title %q. Name one by its id: %s", len(ids), name, strings.Join(ids, " "))
 }
 
-// titled returns the ids of the notes in a view that have this title.
-func (a *api) titled(ctx context.Context, title, view string) ([]string, error) {
-	var ids []string
-	for _, query := range []url.Values{{"q": {title}}, {}} { // the search finds a new note only a moment later
-		query.Set("view", view)
-		found, err := a.list(ctx, query, pageSize)
-		if err != nil {
-			return nil, err
-		}
-		for _, n := range found.Items {
-			if strings.EqualFold(n.Title, title) && !slices.Contains(ids, n.ID) {
-				ids = append(ids, n.ID)
+// titled returns the ids of the notes that have this title. Archived notes count only if no other note has it.
+func (a *api) titled(ctx context.Context, title string, same func(x, y string) bool) (ids []string, _ error) {
+	for _, view := range []string{"all", "archived"} {
+		for _, words := range []string{title, ""} { // the search finds a new note only a moment later
+			found, err := a.list(ctx, url.Values{"q": {words}, "view": {view}}, pageSize)
+			if err != nil {
+				return nil, err
 			}
+			for _, n := range found.Items {
+				if same(n.Title, title) && !slices.Contains(ids, n.ID) {
+					ids = append(ids, n.ID)
+				}
+			}
+		}
+		if len(ids) > 0 {
+			break
 		}
 	}
 	return ids, nil
@@ -128,5 +145,5 @@ func (a *api) read(ctx context.Context, name string) (*note, error) {
 		return nil, err
 	}
 	n := &note{}
-	return n, a.call(ctx, http.MethodGet, "notes/"+id, nil, n)
+	return n, a.Call(ctx, http.MethodGet, "notes/"+id, nil, n)
 }

@@ -34,7 +34,7 @@ func (s *session) set() *cobra.Command {
 			}
 			var present noterest.NoteProperties
 			path := "notes/" + id + "/properties"
-			if err := a.call(ctx, http.MethodGet, path, nil, &present); err != nil {
+			if err := a.Call(ctx, http.MethodGet, path, nil, &present); err != nil {
 				return err
 			}
 			name = frontmatter.Spelling(present.Properties, name)
@@ -47,7 +47,7 @@ func (s *session) set() *cobra.Command {
 				change.Value = new(previous.With(values))
 			}
 			var changed noterest.NoteProperties
-			if err := a.call(ctx, http.MethodPatch, path, change, &changed); err != nil {
+			if err := a.Call(ctx, http.MethodPatch, path, change, &changed); err != nil {
 				return err
 			}
 			return s.result(changed, "")
@@ -111,7 +111,7 @@ func (a *api) rows(ctx context.Context, parent, filter string, most int) (notere
 		}
 		query.Set("limit", strconv.Itoa(size))
 		var page noterest.RowList
-		if err := a.call(ctx, http.MethodGet, "notes/"+parent+"/rows?"+query.Encode(), nil, &page); err != nil {
+		if err := a.Call(ctx, http.MethodGet, "notes/"+parent+"/rows?"+query.Encode(), nil, &page); err != nil {
 			return page, err
 		}
 		all = append(all, page.Items...)

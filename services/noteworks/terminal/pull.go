@@ -52,7 +52,7 @@ func (a *api) pull(ctx context.Context, below, dir string) (pulled, error) {
 		return pulled{}, err
 	}
 	defer func() { _ = f.root.Close() }() // it holds no data
-	export, err := a.open(ctx, http.MethodGet, path, nil)
+	export, err := a.Open(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return pulled{}, err
 	}

@@ -112,7 +112,11 @@ func (s *session) list(ctx context.Context, a *api, query url.Values, l listing)
 	}
 	var lines strings.Builder
 	for _, n := range found {
-		fmt.Fprintf(&lines, "%s  %s  %s\n", printable(n.ID), n.UpdatedAt.Local().Format("2006-01-02 15:04"), printable(n.Title))
+		title := printable(n.Title)
+		if _, shown := terminalOf(s.Out); shown && n.warning() != "" { // a script gets the title alone
+			title += "  (" + n.warning() + ")"
+		}
+		fmt.Fprintf(&lines, "%s  %s  %s\n", printable(n.ID), n.UpdatedAt.Local().Format("2006-01-02 15:04"), title)
 	}
 	return s.result(found, lines.String())
 }
@@ -124,6 +128,9 @@ func (s *session) cat() *cobra.Command {
 			n, err := a.read(ctx, args[0])
 			if err != nil {
 				return err
+			}
+			if warning := n.warning(); warning != "" {
+				s.tell("This note is %s.", warning)
 			}
 			if _, shown := terminalOf(s.Out); shown {
 				return s.result(n, strings.TrimSuffix(withoutControls(edit.PlainBreaks(n.Body), "\n\t"), "\n")+"\n")

@@ -58,7 +58,7 @@ func (a *api) tasks(ctx context.Context, query url.Values, most int) (noterest.T
 		}
 		query.Set("limit", strconv.Itoa(size))
 		var page noterest.TaskList
-		if err := a.call(ctx, http.MethodGet, "tasks?"+query.Encode(), nil, &page); err != nil {
+		if err := a.Call(ctx, http.MethodGet, "tasks?"+query.Encode(), nil, &page); err != nil {
 			return page, err
 		}
 		all = append(all, page.Items...)

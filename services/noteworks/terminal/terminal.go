@@ -48,7 +48,7 @@ func (s *session) signedIn(run func(context.Context, *api, []string) error) func
 		if err != nil {
 			return err
 		}
-		defer a.client.CloseIdleConnections()
+		defer a.Close()
 		return run(c.Context(), a, args)
 	}
 }

@@ -40,10 +40,23 @@ func (s *session) input(ctx context.Context) (string, error) {
 	return textOf(content)
 }
 
+const codeUsage = "add the text as a block of code, which keeps its columns and signs"
+
+// asCode returns a fenced block. Its fence is longer than any run of backticks in the text.
+func asCode(text string) string {
+	longest := 2
+	for run := range strings.FieldsFuncSeq(text, func(r rune) bool { return r != '`' }) {
+		longest = max(longest, len(run))
+	}
+	fence := strings.Repeat("`", longest+1) + "\n"
+	return fence + strings.TrimSuffix(text, "\n") + "\n" + fence
+}
+
 func (s *session) create() *cobra.Command {
 	var (
 		below string
 		tags  []string
+		code  bool
 	)
 	c := &cobra.Command{
 		Use: "new [TITLE]", Short: "create a note from standard input, and print its address", ValidArgsFunction: cobra.NoFileCompletions,
@@ -57,6 +70,9 @@ func (s *session) create() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if code && body != "" {
+				body = asCode(body)
+			}
 			title := strings.Join(args, " ")
 			if heading, has := strings.CutPrefix(body, "# "); has && title == "" {
 				title, body, _ = strings.Cut(heading, "\n")
@@ -69,7 +85,7 @@ func (s *session) create() *cobra.Command {
 			if parent != "" {
 				draft["parentId"] = parent
 			}
-			if err := a.call(ctx, http.MethodPost, "notes", draft, n); err != nil {
+			if err := a.Call(ctx, http.MethodPost, "notes", draft, n); err != nil {
 				return err
 			}
 			return s.result(n, a.URL+"/n/"+printable(n.ID)+"\n")
@@ -77,6 +93,7 @@ func (s *session) create() *cobra.Command {
 	}
 	s.noteFlag(c, &below, "below", "the parent note")
 	c.Flags().StringArrayVar(&tags, "tag", nil, "a tag (may be repeated)")
+	c.Flags().BoolVar(&code, "code", false, codeUsage)
 	return c
 }
 
@@ -89,7 +106,8 @@ type changed struct {
 }
 
 func (s *session) append() *cobra.Command {
-	return &cobra.Command{
+	var code bool
+	c := &cobra.Command{
 		Use: "append NOTE [TEXT]", Short: "add text, or standard input, to the end of a note", Args: cobra.MinimumNArgs(1), ValidArgsFunction: s.completeNote,
 		Example: "  date | noteworks append Journal\n  noteworks append Shopping -- '- milk'",
 		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
@@ -107,16 +125,21 @@ func (s *session) append() *cobra.Command {
 			if strings.TrimSpace(text) == "" {
 				return errors.New("there is no text to add")
 			}
+			if code {
+				text = asCode(text)
+			}
 			n, err := a.read(ctx, id) // only now, because the input may take hours
 			if err != nil {
 				return err
 			}
 			done := changed{ID: id}
 			request := edit.Request{Version: n.Version, Key: uuid.NewString(), Change: edit.Appending(n.Body, text)}
-			if err := a.call(ctx, http.MethodPost, "notes/"+id+"/changes", request, &done); err != nil {
+			if err := a.Call(ctx, http.MethodPost, "notes/"+id+"/changes", request, &done); err != nil {
 				return err
 			}
 			return s.result(done, "")
 		}),
 	}
+	c.Flags().BoolVar(&code, "code", false, codeUsage)
+	return c
 }

@@ -19,7 +19,7 @@ import (
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/person"
@@ -35,10 +35,12 @@ const DefaultWorkspace = "00000000-0000-7000-8000-000000000001"
 // applying holds the settings of the command apply-workspaces.
 type applying struct {
 	Database pg.Config
-	// Workspaces is a JSON list of the required workspaces.
+	// Required by `apply-workspaces`: a JSON list such as `[{"slug":"team","title":"Our
+	// team","owner":{"email":"ann@example.org","name":"Ann"}}]`; `signUp` and `emailDomains` are [as in a
+	// NoteWorkspace](../operate/workspaces.md#limits). Default: none. Single binary: `--workspace`.
 	Workspaces string `env:"WORKSPACES,required" should:"a JSON list such as [{\"slug\":\"team\",\"owner\":{\"email\":\"ann@example.org\"}}]"`
-	// Passwords is the directory with the owners' first passwords: one file for each workspace,
-	// named by its slug.
+	// Required by `apply-workspaces`: a directory with a file for each slug, which holds the owner's first
+	// password. Default: none.
 	Passwords string `env:"WORKSPACE_PASSWORDS_DIR,required" should:"the directory of the owners' first passwords, a file for each slug"`
 	AuditLog  bool   `env:"AUDIT_LOG" envDefault:"true"`
 

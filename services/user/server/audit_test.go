@@ -18,9 +18,9 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/server"
 )

@@ -29,22 +29,29 @@ import (
 // as NAME_FILE.
 type Config struct {
 	program.Config
+	// The port for REST; only the gateway's is public.
 	HTTPAddr string `env:"HTTP_ADDR" envDefault:":8081" should:"an address such as :8081"`
-	RPCAddr  string `env:"RPC_ADDR" envDefault:":8082" should:"an address such as :8082"`
+	// Internal port: Connect, gRPC and gRPC-Web, and the user service's public keys.
+	RPCAddr string `env:"RPC_ADDR" envDefault:":8082" should:"an address such as :8082"`
 
-	// BaseDomain is the parent domain of the workspaces' hosts: <slug>.<BaseDomain>.
-	BaseDomain     string         `env:"BASE_DOMAIN" envDefault:"localhost" should:"a domain such as notes.example.org"`
+	// Workspaces are at `<slug>.<BASE_DOMAIN>`, the workspace `default` also at the domain itself.
+	BaseDomain string `env:"BASE_DOMAIN" envDefault:"localhost" should:"a domain such as notes.example.org"`
+	// Networks whose `X-Forwarded-*` headers are trusted, such as `10.0.0.0/8`.
 	TrustedProxies []netip.Prefix `env:"TRUSTED_PROXIES"`
-	// PublicURL is for an installation with one workspace. It then answers at every host, and e-mails
-	// and identity providers lead to this address.
+	// The address for links in e-mails and for identity providers, such as `https://example.org/notes`, if
+	// there is one workspace; it then responds at every host. Single binary: `--url`.
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
-	// LocalOnly says that only this machine reaches the service. See isLocal.
+	// Only this machine reaches the service, so anybody can sign up until the owner chooses; ignored with
+	// `PUBLIC_URL`, another `BASE_DOMAIN` than `localhost`, or a workspace's own host.
+	//
+	// See isLocal.
 	LocalOnly bool `env:"LOCAL_ONLY"`
 	// LocalPort is the port of the workspaces below localhost, for links that are made without a
 	// request. Only the single binary sets it.
 	LocalPort string `env:"-"`
 
-	// JaegerURL is where a browser reaches Jaeger's pages. With it, owners get links to traces.
+	// Where a browser reaches Jaeger's pages; the owner then gets [*Show trace*](../operate/tracing.md). Single
+	// binary: yes.
 	JaegerURL string `env:"JAEGER_URL" should:"an address such as https://jaeger.example.org"`
 
 	SignIn SignIn
@@ -52,66 +59,87 @@ type Config struct {
 	Callers  rpc.Callers
 	Database pg.Config
 
-	// The note service, which measures a workspace's usage and reads the notes of public links.
-	// Without it the usage is unknown and there are no public links, and everything else works.
+	// The note service, which provides a workspace's usage and the notes of public links; without it there are
+	// no such links.
 	NoteURL       string        `env:"NOTE_RPC_URL" should:"a URL such as http://note:8082"`
 	NoteToken     config.Secret `env:"NOTE_RPC_TOKEN"`
 	NoteTokenFile string        `env:"NOTE_RPC_TOKEN_FILE"`
-	NoteTimeout   time.Duration `env:"NOTE_RPC_TIMEOUT" envDefault:"2s"`
+	// Limit of a call, retries included.
+	NoteTimeout time.Duration `env:"NOTE_RPC_TIMEOUT" envDefault:"2s"`
 
-	AccessTokenLife  time.Duration `env:"ACCESS_TOKEN_LIFE" envDefault:"5m"`
-	SessionLife      time.Duration `env:"SESSION_LIFE" envDefault:"720h"`
-	SessionIdle      time.Duration `env:"SESSION_IDLE" envDefault:"336h"`
+	// Lifetime of an access token, at most `9m`.
+	AccessTokenLife time.Duration `env:"ACCESS_TOKEN_LIFE" envDefault:"5m"`
+	// A session ends after the first in any case, and after the second without activity; it is then deleted
+	// within an hour.
+	SessionLife time.Duration `env:"SESSION_LIFE" envDefault:"720h"`
+	SessionIdle time.Duration `env:"SESSION_IDLE" envDefault:"336h"`
+	// Age at which a key is replaced; time between publishing a key and using it.
 	SigningKeyMaxAge time.Duration `env:"SIGNING_KEY_MAX_AGE" envDefault:"720h"`
-	// SigningKeyLead is how long a new key is published before it signs.
-	SigningKeyLead time.Duration `env:"SIGNING_KEY_LEAD" envDefault:"1m"`
+	SigningKeyLead   time.Duration `env:"SIGNING_KEY_LEAD" envDefault:"1m"`
 
-	// SigningKeysSecret encrypts the signing keys, waiting e-mails and the tokens of identity
-	// providers in the database. Several are separated by commas: the first encrypts, the others only
-	// decrypt.
+	// Encrypts the signing keys, waiting e-mails, the secrets of [authenticator
+	// apps](../administer/second-factor.md), and the secrets and tokens of identity providers, in the database:
+	// 32 characters or more. To rotate it, set the new one, a comma and the old one; a day later the new one
+	// alone. The single binary encrypts with the key in its data folder, and only
+	// [decrypts](../administer/second-factor.md#backups-and-moving) with this one. Single binary: yes.
 	SigningKeysSecret config.Secret `env:"SIGNING_KEYS_SECRET" should:"32 characters or more, without commas; to replace it, the new one, a comma and the old one"`
 
-	// Limits over all replicas: for sign-in attempts by client address and by account, and for
-	// renewing and ending sessions by client address.
+	// Attempts from one address to sign in or up, to enter the password of a public link, or to comment as a
+	// visitor. API tokens have a separate count, to which each token in use adds one about every five minutes.
+	// All `RATE_LIMIT_…` settings apply across all replicas. Without `--listen` and `--url`, the single binary
+	// has higher defaults. Single binary: yes.
 	AddressPerMinute int `env:"RATE_LIMIT_ADDRESS_PER_MINUTE" envDefault:"60" should:"a whole number, at least 1"`
 	AddressBurst     int `env:"RATE_LIMIT_ADDRESS_BURST" envDefault:"60" should:"a whole number, at least 1"`
+	// Sessions renewed or ended from one address; each open page renews its session every five minutes. Single
+	// binary: yes.
 	RenewalPerMinute int `env:"RATE_LIMIT_RENEWAL_PER_MINUTE" envDefault:"600" should:"a whole number, at least 1"`
 	RenewalBurst     int `env:"RATE_LIMIT_RENEWAL_BURST" envDefault:"600" should:"a whole number, at least 1"`
+	// The same attempts as by `RATE_LIMIT_ADDRESS_PER_MINUTE`, for one account or link. Single binary: yes.
 	AccountPerMinute int `env:"RATE_LIMIT_ACCOUNT_PER_MINUTE" envDefault:"10" should:"a whole number, at least 1"`
 	AccountBurst     int `env:"RATE_LIMIT_ACCOUNT_BURST" envDefault:"20" should:"a whole number, at least 1"`
 
-	// Mail is the SMTP server for invitations and forgotten passwords.
 	Mail smtp.Config
 
-	// PushServices are the domains of the browser makers' services that may be called for web push. none
-	// turns it off.
+	// Domains to which new notifications are sent for [web push](api-comments.md#notifications), separated by
+	// commas; `none` turns it off, as the chart does unless `webPush.enabled` is set. Default: those of Chrome,
+	// Chromium, Edge, Firefox and Safari. Single binary: yes.
 	PushServices []string `env:"PUSH_SERVICES" envDefault:"fcm.googleapis.com,jmt17.google.com,push.services.mozilla.com,notify.windows.com,push.apple.com" should:"domains, separated by commas, or none"`
 
-	// AuditRetention is the age at which entries of the audit log are deleted. AuditLog also writes
-	// each entry to the log.
+	// Age at which entries of the [audit log](../administer/audit.md) are deleted, at least `720h`; whether
+	// each is also a log line. Single binary: yes.
 	AuditRetention time.Duration `env:"AUDIT_RETENTION" envDefault:"8760h" should:"a duration of at least 720h"`
 	AuditLog       bool          `env:"AUDIT_LOG" envDefault:"true"`
 
-	// PasswordParallel is the number of passwords that are hashed at the same time, with 19 MiB and
-	// one core each; 0 leaves one core for everything else.
+	// Sign-ins handled and passwords hashed at once, 19 MiB each; by default they use at most half of the
+	// container's memory. Default: all cores but one. Single binary: yes.
+	//
+	// Zero means the default.
 	PasswordParallel int `env:"PASSWORD_PARALLEL" envDefault:"0" should:"a whole number, 0 for all cores but one"`
-	PasswordQueue    int `env:"PASSWORD_QUEUE" envDefault:"128" should:"a whole number"`
-	// ClientDocuments lets apps name a metadata document in place of registering. Outbound says which private
-	// addresses it may have.
+	// Requests that may wait for their turn, up to 5 s; more get 503, and the sign-in page retries. Single
+	// binary: yes.
+	PasswordQueue int `env:"PASSWORD_QUEUE" envDefault:"128" should:"a whole number"`
+	// `false`: [apps](../use/assistants.md#oauth) have to register, and the service fetches no document of
+	// theirs; the chart sets that unless `oauth.clientDocuments` is set. Single binary: yes.
 	ClientDocuments bool `env:"OAUTH_CLIENT_DOCUMENTS" envDefault:"true"`
-	Outbound        outbound.Config
+	// Private networks from which such documents may come, separated by commas. Single binary: yes.
+	Outbound outbound.Config
 
 	// documentsTLS is nil for the default. Only tests set it.
 	documentsTLS *tls.Config
+	// CertificateEnd returns when a TLS certificate expires that should have been renewed, or nil. Only the single
+	// binary sets it.
+	CertificateEnd func() *time.Time
 	// CheapPasswords makes hashing fast and worthless. Only tests set it: it has no setting.
 	CheapPasswords bool
 	// JobPollInterval is how often idle job queues are read; 0 means a second. Only tests set it.
 	JobPollInterval time.Duration `env:"-"`
 
-	// RequestTimeout is the deadline of a request to the API.
+	// Limit of a request to the API, and of internal calls if it is longer. Keep the gateway's
+	// `REQUEST_TIMEOUT` about 2 s longer. Default: `10s`.
+	//
 	// Zero means httpserver.RequestTimeout.
 	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT"`
-	// ShutdownGrace is the maximum duration of a stop.
+	// Limit of the whole stop, `SHUTDOWN_LINGER` included.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
 }
 

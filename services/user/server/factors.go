@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/authenticator"
 	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/person"

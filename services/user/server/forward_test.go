@@ -9,7 +9,7 @@ import (
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const otherStack = "http://globex-nw-gateway-forwarded.team.svc:8084"

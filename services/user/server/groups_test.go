@@ -12,7 +12,7 @@ import (
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

@@ -11,8 +11,8 @@ import (
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/oidctest"
+	"noteworks.dev/services/telemetry"
 )
 
 const oneDay = 24 * time.Hour

@@ -14,8 +14,8 @@ import (
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
 	"noteworks.dev/services/api/gen/admin/v1/adminv1connect"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/server"
 )
 

@@ -31,8 +31,8 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	kitrpc "noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/accesstoken"
 	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/apitoken"
@@ -177,8 +177,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Handlers: credential.Handlers{
 			Site: &call.Site{
 				Workspaces: workspaces, Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies,
-				Identities: &dataid.Store{DB: s.db.DB},
-				PublicURL:  cfg.PublicURL, JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"), SendsMail: cfg.Mail.Host != "",
+				Identities: &dataid.Store{DB: s.db.DB}, CertificateEnd: cfg.CertificateEnd,
+				PublicURL: cfg.PublicURL, JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"), SendsMail: cfg.Mail.Host != "",
 				ByAddress: s.limit("address", cfg.AddressPerMinute, cfg.AddressBurst), ByAccount: s.limit("account", cfg.AccountPerMinute, cfg.AccountBurst),
 			},
 			Sessions: sessions, Accounts: accounts, Groups: groups, Factors: factors, APITokens: tokens, OAuth: s.oauth(), Devices: devices, Hasher: hasher,

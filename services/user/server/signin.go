@@ -9,17 +9,26 @@ import (
 
 // SignIn contains the ways to sign in to all workspaces.
 type SignIn struct {
-	// Issuer identifies the identity provider (OpenID Connect); empty for none.
-	Issuer           string        `env:"OIDC_ISSUER"`
-	ClientID         string        `env:"OIDC_CLIENT_ID"`
-	ClientSecret     config.Secret `env:"OIDC_CLIENT_SECRET"`
-	AllowedDomains   []string      `env:"OIDC_ALLOWED_DOMAINS"`
-	TrustEmail       bool          `env:"OIDC_TRUST_EMAIL" envDefault:"false" should:"true or false"`
-	AcceptUnverified bool          `env:"OIDC_ACCEPT_UNVERIFIED_EMAIL" envDefault:"false" should:"true or false"`
-	Scopes           []string      `env:"OIDC_SCOPES"`
-	AskConsent       bool          `env:"OIDC_ASK_CONSENT" envDefault:"false" should:"true or false"`
-	// Name is the provider's name on the sign-in page. Default: the issuer's host name.
-	Name     string `env:"OIDC_NAME"`
+	// Your [identity provider](../operate/sign-in.md) for all workspaces, such as `https://login.example.org`;
+	// requires `SIGNING_KEYS_SECRET`. Single binary: yes.
+	Issuer string `env:"OIDC_ISSUER"`
+	// The client that you registered there. Default: required with `OIDC_ISSUER`. Single binary: yes.
+	ClientID     string        `env:"OIDC_CLIENT_ID"`
+	ClientSecret config.Secret `env:"OIDC_CLIENT_SECRET"`
+	// Domains of the e-mail addresses that may sign in, separated by commas. Default: all. Single binary: yes.
+	AllowedDomains []string `env:"OIDC_ALLOWED_DOMAINS"`
+	// `true` accepts addresses without the claim `email_verified`. Single binary: yes.
+	TrustEmail bool `env:"OIDC_TRUST_EMAIL" envDefault:"false" should:"true or false"`
+	// `true` also accepts addresses that the provider marks as not verified. Single binary: yes.
+	AcceptUnverified bool `env:"OIDC_ACCEPT_UNVERIFIED_EMAIL" envDefault:"false" should:"true or false"`
+	// The scopes to ask for besides `openid`, separated by commas. Default: [by what it
+	// lists](../administer/providers.md#scopes). Single binary: yes.
+	Scopes []string `env:"OIDC_SCOPES"`
+	// `true` sends `prompt=consent`, without which some providers issue no refresh token. Single binary: yes.
+	AskConsent bool `env:"OIDC_ASK_CONSENT" envDefault:"false" should:"true or false"`
+	// The provider's name on the sign-in page. Default: the issuer's host. Single binary: yes.
+	Name string `env:"OIDC_NAME"`
+	// `Disabled` leaves only the identity provider, even for owners. Single binary: yes.
 	Password string `env:"PASSWORD_SIGN_IN" envDefault:"Enabled"`
 }
 

@@ -16,11 +16,11 @@ import (
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/server"
 	"noteworks.dev/test/testenv"
 )

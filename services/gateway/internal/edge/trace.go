@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"noteworks.dev/services/gateway/internal/proxy"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // IsRoutine reports whether a browser sends r by itself: it loads the app, listens for changes or

@@ -30,7 +30,7 @@ import (
 	"noteworks.dev/services/gateway/internal/quota"
 	"noteworks.dev/services/internal/background"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // Since is how far back the streams are read at the start. It covers what returning clients may

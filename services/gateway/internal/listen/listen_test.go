@@ -16,9 +16,9 @@ import (
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/quota"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/telemetry"
 )
 
 func TestLifecycle(t *testing.T) { //nolint:paralleltest // compares goroutines

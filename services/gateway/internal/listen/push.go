@@ -13,7 +13,7 @@ import (
 
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // typeOf returns an event's type: the full name of its message.
@@ -37,7 +37,7 @@ func (l *Listener) pushed(e event.Event, sockets int, begin time.Time) trace.Spa
 			semconv.MessagingOperationTypeProcess,
 			semconv.MessagingDestinationName(e.Subject()),
 			semconv.MessagingMessageID(e.ID),
-			attribute.String("noteworks.event.type", e.Type),
+			telemetry.EventTag.String(e.Type),
 			telemetry.WorkspaceTag.String(e.WorkspaceID),
 			attribute.Int("noteworks.live.sockets", sockets),
 		)

@@ -14,10 +14,10 @@ import (
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/quota"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

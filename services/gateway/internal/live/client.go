@@ -43,11 +43,11 @@ type Client struct {
 	seen Cursor
 	// at is the last cursor sent to the client while the hub was not holding.
 	at Cursor
-	// readySent means that the client has received ready. waiting is since when the client has
+	// readySent means that the client has received ready. waitingSince is since when the client has
 	// waited for ready because the hub holds.
-	readySent bool
-	waiting   time.Time
-	since     string
+	readySent    bool
+	waitingSince time.Time
+	since        string
 	// ahead is the client's cursor if it is ahead of this process, which is possible while a
 	// refilled stream is read again. early is since when.
 	ahead Cursor

@@ -20,5 +20,26 @@
 //   - People who have the same note open see each other within a second, also across gateways that
 //     exchange presence. Their cursors follow within 50 ms, and less often if they are many.
 //
+// # States
+//
+// Each stream has one state. An event is overtaken if later ones were already committed when it was
+// published. They may revoke access to it.
+//
+//	from       by                                       to
+//	unlocated  Locate, or an event                      inOrder
+//	any        an overtaken event                       overtaken
+//	overtaken  an event that is not overtaken           inOrder
+//	overtaken  no event for Limits.ReadyWait            inOrder; the floor rises, so clients resync
+//
+// The hub holds while a stream is overtaken, and while it catches up: from its start or Hold until
+// Release. During a hold, events are stored in the ring and revoke sessions, but nothing is sent. At
+// its end, each socket receives the backlog as one replay, without notes that were shared and
+// unshared in the meantime. A new socket waits for ready during a hold, and while its cursor names
+// a stream that is unlocated.
+//
+// The floor of a stream is the position from which replays are complete. It begins at the first
+// known position, and rises when the ring drops an event or events are missing. A client whose
+// cursor is below it must resync.
+//
 // Imports the standard library, errs and audience.
 package live

@@ -40,27 +40,21 @@ func (l Limits) withDefaults() Limits {
 }
 
 // Hub knows this process's sockets and recent events. Its methods are safe for concurrent use.
-//
-// A hub starts in the holding state: events are stored in the ring and revoke sessions, but nothing
-// is sent. Release ends this state after the past events have been read. Hold starts it again while
-// an interrupted stream catches up. Then each socket receives the backlog as one replay, without
-// notes that were shared and unshared in the meantime.
 type Hub struct {
 	limits      Limits
 	now         func() time.Time
 	revocations *Revocations
 	stats       counters
 
-	mu    sync.Mutex
-	at    Cursor        // position up to which all events were read
-	floor Cursor        // replays are complete from here on
-	met   [streams]bool // at and floor are valid for this stream
-	gap   [streams]bool // events before the next one are missing
+	mu         sync.Mutex
+	streams    [streams]stream
+	catchingUp bool   // between Hold and Release
+	at         Cursor // position up to which all events were read
+	floor      Cursor // replays are complete from here on
+
 	ring  ring
 	rooms map[string]*room
 	open  map[noteKey]*viewers // viewers of each open note
-	// newest is the latest time of an event, and at least that of the hub's start.
-	newest [streams]time.Time
 	// absent has since when people have had no socket.
 	absent map[*member]time.Time
 	round  uint64 // counts the calls of eachRecipient
@@ -70,27 +64,24 @@ type Hub struct {
 	moving map[noteKey]*viewers
 	// selectionsDue runs while there are any.
 	selectionsDue *time.Timer
-	held          map[*Client]struct{} // clients that wait for ready
+	waiting       map[*Client]struct{} // clients that wait for ready
 	early         map[*Client]struct{} // clients ahead of this process
 	// suspended contains recently suspended workspaces. New sockets are checked by their host; this
 	// is for sockets that were already open.
 	suspended expiring[string, string] // the code for sockets
-	// holding is true while behind is, or an overtaken event was the last of its stream.
-	holding, behind bool
-	overtaken       [streams]time.Time // when the last overtaken event came, or zero
 }
 
 type counters struct {
 	queued, withdrawn, dropped, resyncs, cut, repeated, gaps atomic.Int64
 }
 
-// NewHub returns an empty hub in the holding state.
+// NewHub returns an empty hub, which holds until Release.
 func NewHub(limits Limits, now func() time.Time) *Hub {
 	l := limits.withDefaults()
 	return &Hub{
 		limits:        l,
 		now:           now,
-		newest:        [streams]time.Time{now(), now()},
+		streams:       [streams]stream{{newest: now()}, {newest: now()}},
 		revocations:   NewRevocations(now),
 		ring:          ring{maxCount: l.RingCount, maxBytes: l.RingBytes, maxAge: l.RingAge},
 		rooms:         make(map[string]*room),
@@ -99,10 +90,9 @@ func NewHub(limits Limits, now func() time.Time) *Hub {
 		moving:        make(map[noteKey]*viewers),
 		selectionsDue: time.NewTimer(SelectionsEvery),
 		postponed:     make(map[topic]*postponed),
-		held:          make(map[*Client]struct{}),
+		waiting:       make(map[*Client]struct{}),
 		early:         make(map[*Client]struct{}),
-		holding:       true,
-		behind:        true,
+		catchingUp:    true,
 	}
 }
 
@@ -141,9 +131,9 @@ func (h *Hub) Join(c *Client, who Identity, since string, brief bool) error {
 	}
 	c.who, c.joined, c.since, c.brief = who, true, since, brief
 	h.enter(c)
-	if h.holding || !h.knowsWhere(c) {
-		c.waiting = h.now()
-		h.held[c] = struct{}{}
+	if h.holding() || !h.knowsWhere(c) {
+		c.waitingSince = h.now()
+		h.waiting[c] = struct{}{}
 		return nil
 	}
 	h.welcome(c)
@@ -163,7 +153,7 @@ func (h *Hub) rejoin(c *Client, who Identity) error {
 
 // seenBy returns the position up to which c has received everything.
 func (h *Hub) seenBy(c *Client) Cursor {
-	if h.holding {
+	if h.holding() {
 		return c.seen
 	}
 	return h.at.merge(c.ahead)
@@ -192,7 +182,7 @@ func (h *Hub) Leave(c *Client) {
 	}
 	h.depart(c)
 	c.joined = false
-	delete(h.held, c)
+	delete(h.waiting, c)
 	delete(h.early, c)
 	h.exit(c)
 }
@@ -206,23 +196,26 @@ func (h *Hub) Publish(e *Event) (sockets int) {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.met[e.Stream] && e.Position <= h.at[e.Stream][e.Lane] {
-		if !e.Time.After(h.newest[e.Stream]) {
+	s := &h.streams[e.Stream]
+	isFirst := s.state == unlocated
+	if !isFirst && e.Position <= h.at[e.Stream][e.Lane] {
+		if !e.Time.After(s.newest) {
 			h.stats.repeated.Add(1)
 			return 0
 		}
 		h.rewind(e)
 	}
-	if e.Time.After(h.newest[e.Stream]) {
-		h.newest[e.Stream] = e.Time
+	if e.Time.After(s.newest) {
+		s.newest = e.Time
 	}
 	if e.Overtaken {
-		h.overtake(e.Stream, true)
+		s.overtakenAt = h.now()
+		h.setState(e.Stream, overtaken)
 	} else {
-		defer h.overtake(e.Stream, false) // with this event
+		defer h.setState(e.Stream, inOrder) // the replay that ends a hold has this event
 	}
 	h.sendPostponedBefore(e)
-	h.advance(e)
+	h.advance(e, isFirst)
 	if e.Revoked != nil {
 		h.revocations.add(e.Workspace, e.Revoked, e.Time)
 		h.endSockets(e.Workspace, e.Revoked.Person)
@@ -240,71 +233,6 @@ func (h *Hub) Publish(e *Event) (sockets int) {
 		return 0
 	}
 	return h.keepAndSend(e)
-}
-
-// Locate sets the position of a stream without an event: at the start, or when the stream is empty.
-func (h *Hub) Locate(s Stream, outbox Position) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if int(s) < streams && !h.met[s] {
-		h.met[s] = true
-		h.at[s], h.floor[s] = outbox, outbox
-		h.welcomeHeld()
-	}
-}
-
-// MarkGap records that events before the next one of a stream are missing.
-func (h *Hub) MarkGap(s Stream) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.gap[s] = true
-}
-
-// rewind moves the hub's position back to just before e. A new event at a known position means that
-// the database was recovered to an earlier time. The ring has events that are lost now, and all
-// clients must resync.
-func (h *Hub) rewind(e *Event) {
-	for h.ring.len() > 0 {
-		h.ring.drop(h.evicted)
-	}
-	h.at[e.Stream], h.floor[e.Stream] = e.prior(), e.prior()
-	h.eachClient(func(c *Client) {
-		h.arrived(c)
-		c.seen = Cursor{} // below the floor, so that the end of a hold sends resync
-	})
-	h.reloadGroups()
-	h.resyncAll()
-}
-
-// advance moves the hub's position past e. If events are missing, all clients must resync. That
-// happens when a stream has lost messages, or was trimmed before this process had read it.
-func (h *Hub) advance(e *Event) {
-	at := &h.at[e.Stream]
-	prior := e.prior()
-	missing := h.gap[e.Stream] || h.met[e.Stream] && h.skipped(e)
-	h.gap[e.Stream] = false
-	if !h.met[e.Stream] {
-		h.met[e.Stream] = true
-		h.floor[e.Stream] = prior
-		h.welcomeHeld()
-	}
-	if missing {
-		h.stats.gaps.Add(1)
-		h.floor[e.Stream] = h.floor[e.Stream].merge(prior)
-		h.reloadGroups()
-		h.resyncAll()
-	}
-	*at = at.merge(e.Outbox)
-	at[e.Lane] = max(at[e.Lane], e.Position)
-}
-
-func (h *Hub) skipped(e *Event) bool {
-	for lane, position := range e.Outbox {
-		if lane != e.Lane && position > h.at[e.Stream][lane] {
-			return true
-		}
-	}
-	return false
 }
 
 // keepAndSend adds e to the ring and, unless the hub holds, to the queues of its audience.
@@ -345,7 +273,7 @@ func (h *Hub) send(clients []*Client, e *entry, postponed bool, queued func(*Cli
 // push queues e for c, if c has not received it, and reports whether it did.
 func (h *Hub) push(c *Client, e *entry) bool {
 	switch {
-	case h.holding || !c.readySent || !c.wants(e):
+	case h.holding() || !c.readySent || !c.wants(e):
 	case c.queue.push(e.frame):
 		c.at = e.after
 		h.stats.queued.Add(1)
@@ -433,11 +361,11 @@ func (h *Hub) Sweep() {
 	h.sendPresence(now)
 	h.sendPostponed(now)
 	h.expireOvertaken(now)
-	for c := range h.held {
-		if now.Sub(c.waiting) < h.limits.ReadyWait {
+	for c := range h.waiting {
+		if now.Sub(c.waitingSince) < h.limits.ReadyWait {
 			continue
 		}
-		delete(h.held, c)
+		delete(h.waiting, c)
 		c.seen = h.at
 		from, _ := ParseCursor(c.since) // an empty since is the beginning
 		h.sendResync(c, from)
@@ -474,6 +402,6 @@ func (h *Hub) Stats() Stats {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	s.RingEvents, s.RingBytes, s.Holding = h.ring.len(), h.ring.bytes, h.holding
+	s.RingEvents, s.RingBytes, s.Holding = h.ring.len(), h.ring.bytes, h.holding()
 	return s
 }

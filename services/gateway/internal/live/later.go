@@ -110,7 +110,7 @@ func (h *Hub) postponedOf(note noteKey) (all []*postponed) {
 func (h *Hub) tell(p *postponed, now time.Time, next *entry) {
 	e := entryOf(p.latest, h.at, now)
 	p.told, p.latest = now, nil
-	if h.holding {
+	if h.holding() {
 		return // the replay after it has the event
 	}
 	h.eachRecipient(e, func(m *member) {

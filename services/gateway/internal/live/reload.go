@@ -19,7 +19,7 @@ func (h *Hub) reload(e *entry) (sockets int) {
 		for _, c := range m.clients {
 			h.stats.withdrawn.Add(int64(c.queue.withdraw(func(string) bool { return true })))
 			h.depart(c)
-			if !h.holding && c.readySent { // otherwise the replay asks
+			if !h.holding() && c.readySent { // otherwise the replay asks
 				h.resync(c, max(len(people), len(e.audience.To.People)) <= fewPeople)
 				sockets++
 			}

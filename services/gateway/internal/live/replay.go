@@ -1,78 +1,23 @@
 package live
 
-import (
-	"slices"
-	"time"
-)
+import "slices"
 
-// Hold stops sending until Release. The hub still stores events and revokes sessions.
-func (h *Hub) Hold() {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.behind = true
-	h.hold()
-}
-
-// Release ends a Hold. If no stream is overtaken, all clients receive the events that they missed.
-// Clients that have not received ready get it first.
-func (h *Hub) Release() {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.behind = false
-	h.release()
-}
-
-// overtake holds while the events of a stream are overtaken, and releases after the first that is not.
-func (h *Hub) overtake(s Stream, is bool) {
-	switch {
-	case is:
-		h.overtaken[s] = h.now()
-		h.hold()
-	case !h.overtaken[s].IsZero():
-		h.overtaken[s] = time.Time{}
-		h.release()
-	}
-}
-
-// expireOvertaken ends the wait for the rest of a backlog: it was deleted with its workspace, or the
-// relay has stalled. The rest may revoke access, so clients resync instead of getting the held events.
-func (h *Hub) expireOvertaken(now time.Time) {
-	for s, last := range h.overtaken {
-		if !last.IsZero() && now.Sub(last) >= h.limits.ReadyWait {
-			h.floor[s] = h.floor[s].merge(h.at[s])
-			h.overtake(Stream(s), false) //nolint:gosec // a small index
-		}
-	}
-}
-
-func (h *Hub) hold() {
-	if h.holding {
-		return
-	}
-	h.holding = true
-	h.eachClient(func(c *Client) { c.seen = h.at })
-}
-
-func (h *Hub) release() {
-	if !h.holding || h.behind || h.overtaken != [streams]time.Time{} {
-		return
-	}
-	h.holding = false
+// replayAll sends each client the events that were held.
+func (h *Hub) replayAll() {
 	h.eachClient(func(c *Client) {
 		if c.readySent {
 			frames, complete := h.missed(c, c.seen)
 			h.replay(c, c.seen, frames, complete)
 		}
 	})
-	h.welcomeHeld()
 }
 
-// welcomeHeld sends ready to waiting clients that no longer need to wait.
-func (h *Hub) welcomeHeld() {
-	if h.holding {
+// welcomeWaiting sends ready to waiting clients that no longer need to wait.
+func (h *Hub) welcomeWaiting() {
+	if h.holding() {
 		return
 	}
-	for c := range h.held {
+	for c := range h.waiting {
 		switch {
 		case h.revocations.Revoked(c.who):
 			c.End(CodeSessionEnded)
@@ -81,7 +26,7 @@ func (h *Hub) welcomeHeld() {
 		default:
 			continue
 		}
-		delete(h.held, c)
+		delete(h.waiting, c)
 	}
 }
 
@@ -90,7 +35,7 @@ func (h *Hub) welcomeHeld() {
 func (h *Hub) StartCursor() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.holding || slices.Contains(h.met[:], false) {
+	if h.holding() || h.anyStreamIs(unlocated) {
 		return ""
 	}
 	return h.at.String()
@@ -103,8 +48,8 @@ func (h *Hub) knowsWhere(c *Client) bool {
 	if err != nil {
 		return true // without a cursor there is nothing to compare
 	}
-	for stream, met := range h.met {
-		if !met && from[stream] != (Position{}) {
+	for s := range h.streams {
+		if h.streams[s].state == unlocated && from[s] != (Position{}) {
 			return false
 		}
 	}
@@ -173,7 +118,7 @@ func (h *Hub) arrived(c *Client) {
 // resyncAll sends resync to every client because events are missing. For clients that wait for
 // ready, the floor decides when they get it.
 func (h *Hub) resyncAll() {
-	if h.holding {
+	if h.holding() {
 		return
 	}
 	h.eachClient(func(c *Client) {

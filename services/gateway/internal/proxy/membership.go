@@ -10,7 +10,7 @@ import (
 
 	"noteworks.dev/services/api/audience"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // maxLookups limits how many sockets ask for their groups at the same time. After a gateway has gone,

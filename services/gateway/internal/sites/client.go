@@ -82,7 +82,7 @@ func call[T any](c client, operation string, header http.Header, request any, us
 	return use(response)
 }
 
-// errorOf takes only the service's word that a page is gone. During an upgrade, it may not know the operation.
+// errorOf takes only the service's word that a page is gone.
 func errorOf(operation, status string, body []byte) error {
 	var problem struct{ Code string }
 	if json.Unmarshal(body, &problem) == nil && problem.Code == "link-not-found" {

@@ -18,8 +18,6 @@ import (
 
 const untitled = "Untitled"
 
-var errEarlierRelease = errors.New("a service is of an earlier release")
-
 var (
 	//go:embed page.html
 	pageHTML string
@@ -40,15 +38,12 @@ func (v visit) page() error {
 	}
 	asked := strings.TrimSuffix(url.PathEscape(v.rest), suffix)
 	return v.user.page(id, asked, format, func(n userrest.LinkedNote) error {
-		if n.Id == nil || n.Navigation == nil || n.Navigation.Tree == nil {
-			return errEarlierRelease
-		}
 		switch present := site.Page(n.Title, *n.Id); {
 		case present != asked:
 			v.w.Header().Set("Cache-Control", "no-store") // the title can change back
 			http.Redirect(v.w, v.r, v.path()+present+suffix, http.StatusMovedPermanently)
-		case n.Rendered == nil:
-			return errEarlierRelease
+		case n.Rendered == nil: // during a rolling update, the note service may spell the address differently
+			return errors.New("the note service has not rendered the page")
 		case isMarkdown:
 			v.w.Header().Set("Link", "<"+v.url()+present+`>; rel="canonical"`)
 			v.send("text/markdown", markdownOf(n))
@@ -61,7 +56,15 @@ func (v visit) page() error {
 
 func markdownOf(n userrest.LinkedNote) string {
 	var text strings.Builder
-	text.WriteString("# " + wordsOf(n.Title) + "\n\n" + strings.TrimRight(*n.Rendered, "\n") + "\n")
+	text.WriteString("# " + wordsOf(n.Title) + "\n\n")
+	if n.Retired != nil {
+		text.WriteString("> This page is retired.")
+		if r := n.Replacement; r != nil {
+			text.WriteString(" It is replaced by [" + wordsOf(r.Title) + "](" + site.Page(r.Title, r.Id) + ".md).")
+		}
+		text.WriteString("\n\n")
+	}
+	text.WriteString(strings.TrimRight(*n.Rendered, "\n") + "\n")
 	if len(n.Navigation.Children) > 0 {
 		text.WriteString("\n---\n\n")
 	}
@@ -87,7 +90,7 @@ func (v visit) html(n userrest.LinkedNote, canonical string) error {
 	n.Rendered = nil
 	data := map[string]any{
 		"Title": cmp.Or(n.Title, untitled), "Description": markdown.Excerpt(n.Body), "Canonical": canonical,
-		"Text": text, "Navigation": n.Navigation,
+		"Text": text, "Navigation": n.Navigation, "Retired": n.Retired, "Replacement": n.Replacement,
 		"Script": script{Secret: v.user.secret(), Note: n, Addresses: addressesIn(n.Navigation)},
 	}
 	var head, main strings.Builder

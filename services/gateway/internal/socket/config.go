@@ -4,11 +4,10 @@ import "time"
 
 // Config contains the settings for sockets.
 type Config struct {
-	// AllowedOrigins are the origins, in addition to the page's own host, from which browsers may
-	// connect.
+	// More origins whose pages may open the live socket and use [`/mcp`](../use/assistants.md#protocol).
+	// Default: the request's own host. Single binary: yes.
 	AllowedOrigins []string `env:"ALLOWED_ORIGINS" should:"a comma-separated list of origins such as https://app.example"`
-	// MaxSockets is the maximum number of sockets in this process. Further ones are answered with
-	// 503.
+	// Live sockets that one replica accepts.
 	MaxSockets int `env:"LIVE_MAX_SOCKETS" envDefault:"20000"`
 }
 

@@ -17,7 +17,7 @@ import (
 	"noteworks.dev/services/gateway/internal/apitoken"
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // peer is one socket.

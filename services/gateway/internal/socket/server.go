@@ -20,7 +20,7 @@ import (
 	"noteworks.dev/services/internal/background"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // Visit is what is known of a socket before it is signed in.

@@ -16,9 +16,9 @@ import (
 
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/socket"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

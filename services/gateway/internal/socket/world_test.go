@@ -19,8 +19,8 @@ import (
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/socket"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -353,8 +353,6 @@ func (d *Directory) forwardOr(ctx context.Context, name string, local Workspace,
 	}
 	found, err := d.Forwards.FindForward(ctx, connect.NewRequest(&workspacev1.FindForwardRequest{Host: name}))
 	switch {
-	case connect.CodeOf(err) == connect.CodeUnimplemented: // an earlier release, during an upgrade
-		return local, localErr
 	case err != nil:
 		return Workspace{}, ErrUnavailable(err)
 	case found.Msg.GetTarget() == "":

@@ -4,6 +4,10 @@
 //   - Typing, reads, visitors, refused requests and faults of pages each have a limit in each workspace.
 //   - A page cannot put free text into a span or a label.
 //
+// Over its limit, a request is routine: only its failed or slow spans are recorded. A refused read or keystroke also
+// counts for its own kind. Over the limit for refusals, a trace id finds only the log line. On each gateway, up to
+// three pages confirm a recorded event, and a page confirms at most 8 events a second.
+//
 // Imports the gateway's own packages and internal packages.
 package tracing
 

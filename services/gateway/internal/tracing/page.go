@@ -13,7 +13,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"noteworks.dev/services/gateway/internal/live"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // After these bursts, one fault a minute is counted for a person, and traced for a workspace.

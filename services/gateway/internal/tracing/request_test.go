@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // counter is a collector that counts spans by their names.

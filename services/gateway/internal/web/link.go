@@ -49,6 +49,7 @@ func (s *App) Published(w http.ResponseWriter, r *http.Request, language, head, 
 		return err
 	}
 	lang := `<html lang="` + html.EscapeString(language) + `"`
-	writePage(w, r, http.StatusOK, page, `<html lang="en"`, lang, "<!--head-->", head, "<!--main-->", main)
+	writePage(w, r, http.StatusOK, page, s.embedHosts(r),
+		`<html lang="en"`, lang, "<!--head-->", head, "<!--main-->", main)
 	return nil
 }

@@ -64,5 +64,5 @@ func NoPage(w http.ResponseWriter, r *http.Request, status int, withStart bool) 
 
 func writeNotice(w http.ResponseWriter, r *http.Request, status int, title string, main []byte) {
 	html := bytes.ReplaceAll(notice, []byte(titlePlaceholder), []byte(title))
-	writePage(w, r, status, bytes.ReplaceAll(html, []byte(mainPlaceholder), main))
+	writePage(w, r, status, bytes.ReplaceAll(html, []byte(mainPlaceholder), main), nil)
 }

@@ -12,7 +12,7 @@ const noncePlaceholder = "__CSP_NONCE__"
 // policy returns the content security policy of a page. Styles need the nonce, because the editor
 // adds style elements while it runs. Images may come from any https address, because notes may
 // contain them; the app loads images of other sites only on request.
-func policy(r *http.Request, nonce string) string {
+func policy(r *http.Request, nonce string, embedHosts []string) string {
 	style, script := "'self'", "'self'"
 	if nonce != "" {
 		style += " 'nonce-" + nonce + "'"
@@ -24,7 +24,7 @@ func policy(r *http.Request, nonce string) string {
 		"style-src " + style,
 		"img-src 'self' data: blob: https:",
 		"media-src 'self' blob:",
-		"frame-src blob:",
+		"frame-src " + frameSources(embedHosts),
 		"font-src 'self'",
 		"connect-src 'self'" + sockets(r.Host),
 		"worker-src 'self'",
@@ -50,17 +50,18 @@ func sockets(host string) string {
 // writePage sends html with a new nonce. Browsers revalidate it, unless the caller has set a stricter
 // Cache-Control. It must not have validators: a 304 would combine an old nonce with a new header.
 // fills are placeholders and their contents, in turns.
-func writePage(w http.ResponseWriter, r *http.Request, status int, html []byte, fills ...string) {
+func writePage(w http.ResponseWriter, r *http.Request, status int, html []byte, embedHosts []string, fills ...string) {
 	nonce := rand.Text()
 	h := w.Header()
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	if h.Get("Cache-Control") == "" {
 		h.Set("Cache-Control", askMe)
 	}
-	h.Set("Content-Security-Policy", policy(r, nonce))
+	h.Set("Content-Security-Policy", policy(r, nonce, embedHosts))
 	w.WriteHeader(status)
 	if r.Method != http.MethodHead {
-		fill := strings.NewReplacer(append(fills, noncePlaceholder, nonce)...)
+		fills = append(fills, noncePlaceholder, nonce, embedHostsPlaceholder, strings.Join(embedHosts, " "))
+		fill := strings.NewReplacer(fills...)
 		_, _ = fill.WriteString(w, string(html)) // a disconnected client is not our failure
 	}
 }

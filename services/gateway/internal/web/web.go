@@ -42,6 +42,8 @@ type App struct {
 	// Path is the path below which browsers see the app, such as "/notes"; empty for none. Requests
 	// come without it.
 	Path string
+	// EmbedHosts may be shown in frames, besides the built-in providers.
+	EmbedHosts []string
 
 	files fs.FS
 	root  *os.Root
@@ -148,7 +150,7 @@ func (s *App) file(w http.ResponseWriter, r *http.Request, name string) bool {
 	h.Set("Content-Type", contentType(name))
 	h.Add("Vary", "Accept-Encoding")
 	h.Set("ETag", validator)
-	h.Set("Content-Security-Policy", policy(r, ""))
+	h.Set("Content-Security-Policy", policy(r, "", nil))
 	h.Set("Cache-Control", askMe)
 	if strings.HasPrefix(name, hashed) {
 		h.Set("Cache-Control", forEver)
@@ -226,7 +228,7 @@ func (s *App) page(w http.ResponseWriter, r *http.Request, name string, preview 
 		problem.Write(w, r, fmt.Errorf("read %s: %w", name, err))
 		return
 	}
-	writePage(w, r, http.StatusOK, html, previewPlaceholder, string(preview))
+	writePage(w, r, http.StatusOK, html, s.embedHosts(r), previewPlaceholder, string(preview))
 }
 
 func (s *App) readPage(name string) ([]byte, error) {

@@ -251,3 +251,21 @@ func TestPagesBelowAPathLoadTheirFilesThere(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyListedHostsMayBeInFramesAndNeverThePagesOwn(t *testing.T) {
+	t.Parallel()
+	app := startSite(t)
+	app.EmbedHosts = []string{"grafana.example.org:8443", "team.localhost:8080"}
+	policy := get(app, "/", html()).Header.Get("Content-Security-Policy")
+	_, frames, _ := strings.Cut(policy, "frame-src ")
+	frames, _, _ = strings.Cut(frames, ";")
+	if !strings.HasPrefix(frames, "https://www.youtube-nocookie.com ") ||
+		!strings.HasSuffix(frames, " https://grafana.example.org:8443") {
+		t.Error(frames)
+	}
+	for _, wrong := range []string{"", "*", "*.example.org", "https://a.org", "a.org/b", "a; script-src *", `a"`} {
+		if web.IsEmbedHost(wrong) {
+			t.Errorf("%q counts as a host", wrong)
+		}
+	}
+}

@@ -14,8 +14,8 @@ import (
 
 	"noteworks.dev/services/internal/balance/breaker"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 var errBoom = errors.New("connection refused")

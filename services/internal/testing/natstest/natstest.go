@@ -18,8 +18,8 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/embeddednats"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/proxy"
 )
 

@@ -21,8 +21,8 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/embeddedpg"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/testenv"
 )
 

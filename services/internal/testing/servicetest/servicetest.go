@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // Timeout is the default timeout. Only a bug reaches it. On a starved machine, a shared service needs more than a

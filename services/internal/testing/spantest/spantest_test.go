@@ -12,8 +12,8 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/services/telemetry"
 )
 
 func service(t *testing.T, name string, rec *spantest.Recorder) trace.Tracer {

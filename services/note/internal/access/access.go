@@ -11,6 +11,10 @@
 //
 // The migrations access_functions and query_functions have the SQL functions, such as roles_in and notes_of. The
 // Go functions that return SQL take SQL, too: a placeholder or a column, never input.
+//
+// A scope begins at the nearest note above that is at the top, is restricted or has grants. A change of places or
+// grants locks the tree's top note, then the rows of the branch, and derives the branch's scopes again. So two moves
+// cannot make a cycle, and no edit is checked against roles that are about to be revoked.
 package access
 
 // Role returns SQL for the role of a person in a note, as a note.Role. It ignores the trash.

@@ -146,3 +146,29 @@ func Shown(id, person string) string {
 		select it.trashed_at is null or ` + person + `::uuid in (it.owner_id, it.trashed_by)
 		from notes it where own(it.workspace_id) and it.id = ` + id + `)`
 }
+
+// selectRetired is retirement_of for many notes. It reads each place above them once.
+const selectRetired = `-- SELECT places
+with recursive above as (
+	select p.* from unnest((select :'ids'::uuid[])) i (id), lateral (
+		select note_id, parent_id, restricted, retired_at from places
+		where own(workspace_id) and note_id = i.id offset 0) p
+	where exists (select from places where own(workspace_id) and retired_at is not null)
+	union select p.* from (select distinct parent_id from above where retired_at is null and not restricted) below,
+		lateral (select note_id, parent_id, restricted, retired_at from places
+			where own(workspace_id) and note_id = below.parent_id offset 0) p
+), retired as (
+	select note_id from above where retired_at is not null
+	union select a.note_id from retired r join above a on a.parent_id = r.note_id and not a.restricted
+)
+select note_id from retired`
+
+// Retired returns a set that has those of the notes that are retired.
+func Retired(tx *gorm.DB, ids []string) (map[string]bool, error) {
+	retired := map[string]bool{}
+	return retired, postgres.Each(tx, func(s postgres.Scanner) error {
+		id, err := postgres.Value[string](s)
+		retired[id] = true
+		return err
+	}, selectRetired, postgres.Named{"ids": ids})
+}

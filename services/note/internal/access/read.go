@@ -47,7 +47,20 @@ func ViewColumns(person string) string {
 	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `, ` + place(`here.draft`) + `,
 	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
 	(select * from has_children(n.id, n.trashed_at is not null, ` + person + `)),
-	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false)`
+	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false),
+	` + place(`here.locked`) + `, (select * from verification_of(n.id)), ` + retirement(person)
+}
+
+// retirement returns the JSON of the note.Retirement of n, or null.
+func retirement(person string) string {
+	ref := func(id string) string {
+		return `(select json_build_object('id', ` + id + `, 'title', title) from title_for(` + id + `, ` + person + `))`
+	}
+	return `(select json_build_object('at', r.retired_at, 'by', r.retired_by,
+		'byName', ` + directory.Name("r.retired_by") + `, 'inherited', r.note_id <> n.id,
+		'above', ` + ref("nullif(r.note_id, n.id)") + `,
+		'replacement', ` + ref("nullif(r.replacement_id, n.id)") + `)
+	from retirement_of(n.id) r)`
 }
 
 // ViewFields returns where to scan ViewColumns.
@@ -55,6 +68,7 @@ func ViewFields(a *note.Access) []any {
 	return []any{
 		&a.Viewer, &a.Role, &a.Marks.Pinned, &a.Marks.Archived, zeroTime{&a.SeenAt}, &a.OwnerName, &a.UpdatedByName, &a.ViewerName, &a.CreatedByName,
 		&a.Nested, &a.Restricted, &a.Draft, zeroID{&a.Parent}, &a.HasChildren, &a.UpdatedByAssistant,
+		&a.Locked, postgres.NullJSON(&a.Verification), postgres.NullJSON(&a.Retirement),
 	}
 }
 
@@ -141,13 +155,6 @@ func (n Notes) IsDeleted(ctx context.Context, in note.WorkspaceID, id note.ID) (
 	})
 }
 
-// IsPresent reports whether a note exists, and is not in the trash.
-func (n Notes) IsPresent(ctx context.Context, in note.WorkspaceID, id note.ID) (bool, error) {
-	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) (bool, error) {
-		return postgres.Exists(tx.Model(&postgres.Note{}).Where("id = ? and trashed_at is null", id))
-	})
-}
-
 // GrantingAbove returns the notes above one whose grants hold there, the nearest first.
 func (n Notes) GrantingAbove(ctx context.Context, in note.WorkspaceID, id note.ID) ([]string, error) {
 	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) ([]string, error) {
@@ -159,21 +166,25 @@ func (n Notes) GrantingAbove(ctx context.Context, in note.WorkspaceID, id note.I
 	})
 }
 
-// MayShare returns which of people see the note, and whether each of them may share it. Nobody sees
-// a note in the trash.
-func (n Notes) MayShare(ctx context.Context, workspace note.WorkspaceID, id note.ID, people []note.PersonID) (map[note.PersonID]bool, error) {
-	may := map[note.PersonID]bool{}
-	return may, n.DB.In(ctx, workspace, func(tx *gorm.DB) error {
+// MayShare returns which of people see the note, and whether each of them may share it. Nobody sees a note in the
+// trash, and it is not present. One statement tells both, so a restore cannot look like a lost role.
+func (n Notes) MayShare(
+	ctx context.Context, workspace note.WorkspaceID, id note.ID, people []note.PersonID,
+) (may map[note.PersonID]bool, present bool, _ error) {
+	may = map[note.PersonID]bool{}
+	err := n.DB.In(ctx, workspace, func(tx *gorm.DB) error {
 		return postgres.Each(tx, func(s postgres.Scanner) error {
 			var a note.Access
 			err := s.Scan(&a.Viewer, &a.Role)
-			if a.May(note.ToRead) == nil {
+			if present = true; a.Viewer != "" && a.May(note.ToRead) == nil {
 				may[a.Viewer] = a.May(note.ToShare) == nil
 			}
 			return err
-		}, `select p.id, `+Role("n.id", "p.id")+` from notes n, unnest($2::uuid[]) p (id)
+		}, `select coalesce(p.id::text, ''), `+Role("n.id", "p.id")+`
+			from notes n left join unnest($2::uuid[]) p (id) on true
 			where own(n.workspace_id) and n.id = $1 and n.trashed_at is null`, id, postgres.IDs(people))
 	})
+	return may, present, err
 }
 
 // Collaborators returns the people whom a guest may know of: those who see one of their notes, other than as one of

@@ -5,6 +5,12 @@
 //   - A person has a limited number of requests of each kind in progress. Further ones wait, and delay nobody else.
 //   - While people type, a flow that has kept the service busy runs one request at a time.
 //   - Work on large texts takes turns at a part of the memory.
+//
+// Typing, opening notes, large texts, uploads, downloads and exports each have their own limit. Visitors download at
+// most 4 pieces of 256 kB at a time. Of 16 database connections, ordinary requests and jobs use up to 8, one person
+// up to 4, and opening notes up to 6. Work on 32 kB of text or more reserves memory in proportion to its size, out of
+// two fifths of GOMEMLIMIT and at most 512 MiB. A request waits for two thirds of its timeout; exports and members'
+// downloads have none. A slow client holds neither a connection nor a reservation.
 package admission
 
 import (

@@ -34,7 +34,7 @@ type loaded struct {
 	isMove  bool
 }
 
-// adjust adds the jobs, and gives a restored workspace its grace. docs/reference/archive.md lists the adjustments,
+// adjust adds the jobs, and gives a restored workspace its grace. Package cli lists the adjustments,
 // and the command's comparison has to allow for those that change an archived row.
 func (l *loaded) adjust(tx *gorm.DB, now time.Time) error {
 	if err := l.handOverOrphans(tx); err != nil {

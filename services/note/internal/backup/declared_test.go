@@ -66,6 +66,10 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"tasks":             "note_id line done due text heading cancelled markdown parent",
 			"task_assignees":    "note_id line person_id done due",
 		}},
+		{Is: pgtest.Derived, Why: "all files are read again", Jobs: "extract-texts", Columns: columns{
+			"file_texts": "hash outcome languages terms",
+			"file_parts": "hash number page sheet text terms",
+		}},
 		{Is: pgtest.Derived, Why: "the target stores the files anew", Jobs: "move-file", Columns: columns{
 			"file_objects": "id content_id place size state since",
 		}},
@@ -76,8 +80,8 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"group_members": "group_id person_id",
 			"chores":        "id kind person_id successor_id created_at people notes groups",
 		}},
-		{Is: pgtest.Derived, Why: "they run by a schedule", Jobs: `remind remind-of-tasks notify-followers
-			delete-old delete-objects delete-leftovers encrypt-webhooks`},
+		{Is: pgtest.Derived, Why: "they run by a schedule", Jobs: `remind remind-of-tasks remind-of-reviews
+			notify-followers delete-old delete-objects delete-leftovers encrypt-webhooks`},
 		{Is: pgtest.Derived, Why: "a deleted workspace has no archive", Jobs: "delete-workspace"},
 
 		{Is: pgtest.Dropped, Why: "unfinished uploads", Columns: columns{"note_files": "received keep_metadata"}},

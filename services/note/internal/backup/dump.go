@@ -1,5 +1,5 @@
 // Package backup is this service's part of workspace archives: it writes a workspace's rows, files and
-// pages, and fills a new workspace with them. docs/reference/archive.md describes the format.
+// pages, and fills a new workspace with them. Package archive describes the format.
 package backup
 
 import (

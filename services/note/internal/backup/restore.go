@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/filetext"
 	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -76,6 +77,9 @@ func derive(tx *gorm.DB, workspace note.WorkspaceID, entries map[string]bool) er
 	}
 	if err := index.Restored(tx); err != nil {
 		return fmt.Errorf("index the notes: %w", err)
+	}
+	if err := filetext.Later(tx); err != nil {
+		return err
 	}
 	if _, err := usage.Correct(tx, workspace); err != nil {
 		return fmt.Errorf("count the notes: %w", err)

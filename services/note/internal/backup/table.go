@@ -15,8 +15,18 @@ func Archived() []pgcopy.Table {
 			}, Order: "id", In: tags,
 		},
 		{
-			Name: "places", Columns: []string{"note_id", "parent_id", "position", "restricted", "draft"},
-			Order: "note_id", In: map[string]string{"scope_id": "r.note_id", "draft": "coalesce(r.draft, false)"},
+			Name: "places", Columns: []string{
+				"note_id", "parent_id", "position", "restricted", "draft", "locked",
+				"retired_at", "retired_by", "replacement_id",
+			}, Order: "note_id",
+			In: map[string]string{
+				"scope_id": "r.note_id", "draft": "coalesce(r.draft, false)", "locked": "coalesce(r.locked, false)",
+			},
+		},
+		{
+			Name: "verifications", Columns: []string{
+				"note_id", "version", "verified_by", "verified_at", "months", "due_at", "reviewer_id", "reminded",
+			}, Order: "note_id",
 		},
 		{
 			Name: "grants", Columns: []string{"note_id", "principal_id", "is_group", "role", "granted_by", "granted_at"}, Order: "note_id, principal_id",

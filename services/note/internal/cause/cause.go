@@ -7,7 +7,7 @@ import (
 	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/trace"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const header = "traceparent"

@@ -89,7 +89,7 @@ func (b Locked) reloads(in note.WorkspaceID, happened Event, owner note.PersonID
 		needed = false // the trash shows only the first note
 	case DraftCleared:
 		needed, all = true, true
-	case Trashed, Restored:
+	case Trashed, Restored, StatusChanged:
 		all = true
 	default:
 	}

@@ -58,6 +58,9 @@ type Restricted struct{ Placed }
 // DraftCleared means that public links can show the note now.
 type DraftCleared struct{}
 
+// StatusChanged means that the note's verification, lock or retirement is another one.
+type StatusChanged struct{}
+
 // Placed is what a new place has done to the roles in a note.
 type Placed struct {
 	Had access.Holders
@@ -118,6 +121,7 @@ func (Restored) isEvent()             {}
 func (Destroyed) isEvent()            {}
 func (Moved) isEvent()                {}
 func (DraftCleared) isEvent()         {}
+func (StatusChanged) isEvent()        {}
 func (Restricted) isEvent()           {}
 func (Pinned) isEvent()               {}
 func (Archived) isEvent()             {}
@@ -173,6 +177,8 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happ
 		action := map[bool]string{true: "note.restricted", false: "note.unrestricted"}[n.Restricted]
 		o = f.outcome(in, n, holders, &notev1.NoteRestricted{NoteId: id, ActorId: actor, Restricted: n.Restricted}, action)
 	case DraftCleared: // Locked.reloads has its events
+	case StatusChanged:
+		o.events = to(holders, &notev1.NoteStatusChanged{NoteId: id, ActorId: actor})
 	case Pinned:
 		o.events = to(only(n.Viewer), &notev1.NotePinned{NoteId: id, PersonId: actor, Pinned: n.Marks.Pinned})
 	case Archived:

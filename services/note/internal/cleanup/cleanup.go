@@ -16,10 +16,10 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/filetext"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/mention"
@@ -33,6 +33,7 @@ import (
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/usage"
 	"noteworks.dev/services/note/internal/webhook"
+	"noteworks.dev/services/telemetry"
 )
 
 // Cleanup runs the jobs.
@@ -74,6 +75,7 @@ func (c Cleanup) DeleteOld(ctx context.Context, in note.WorkspaceID, _ DeleteOld
 		webhook.Webhooks{DB: c.DB}.ForgetOld(ctx, in),
 		file.Store{DB: c.DB}.ForgetUnused(ctx, in),
 		c.Storage.ForgetContents(ctx, in),
+		filetext.ForgetUnused(ctx, c.DB, in),
 		past.Thin(ctx, in),
 	)
 	if w.RevisionDays > 0 {
@@ -113,7 +115,7 @@ func Tables() []string {
 	return slices.Concat([]string{"notes", "deleted_notes"}, trash.OfNotes(), access.Tables(), []string{
 		"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "time_zones",
 		"note_files", "file_uses", "file_pieces", "note_search_queue",
-	})
+	}, filetext.Tables())
 }
 
 // DeleteWorkspace runs the job. It ends with the workspace's last event, which deletes the earlier ones.

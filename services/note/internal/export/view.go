@@ -17,6 +17,7 @@ const childrenFilter = `this.file.path == file.folder + ".md"`
 
 var (
 	folderFilter = regexp.MustCompile(`"?file\.inFolder\( *this\.file\.folder *\)`)
+	sourceFilter = regexp.MustCompile(`file\.(?:inFolder\(|folder *==) *["']\[\]\(`)
 	prefixedWord = regexp.MustCompile(`(?i)\b(?:` + prefix + `)+(?:` + ownNames + `)\b`)
 	ownProperty  = regexp.MustCompile(`^(?:note\.)?((?i:` + ownNames + `))$`)
 	ownSubject   = regexp.MustCompile(`^[!(\s]*(?:note\.|note\[["'])?((?i:` + ownNames + `))(?:["']\])?\s*[.=!<>]`)
@@ -27,7 +28,8 @@ var (
 func (l *layout) withPortableViews(path, body string) string {
 	up := strings.Repeat("../", strings.Count(path, "/")+1) // a link is compared with those of the children
 	return markdown.EditViews(body, func(settings string) string {
-		if len(settings) > frontmatter.MaxSize || !folderFilter.MatchString(settings) {
+		isOurs := folderFilter.MatchString(settings) || sourceFilter.MatchString(settings)
+		if len(settings) > frontmatter.MaxSize || !isOurs {
 			return settings
 		}
 		settings = folderFilter.ReplaceAllStringFunc(withPrefixes(settings), func(found string) string {

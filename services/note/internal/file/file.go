@@ -19,6 +19,7 @@ import (
 	"unicode/utf8"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/extract"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/storage"
 )
@@ -51,6 +52,8 @@ type File struct {
 	Hash []byte
 	// KeepMetadata stores a picture or a video with its place, time and camera.
 	KeepMetadata bool
+	// Search is how much of it the search finds; empty while it waits. Only Store.Of sets it.
+	Search extract.Outcome `gorm:"-"`
 }
 
 // TableName implements gorm's interface.

@@ -11,6 +11,8 @@ import (
 	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/extract"
+	"noteworks.dev/services/note/internal/filetext"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/storage"
@@ -18,7 +20,7 @@ import (
 )
 
 const (
-	// keepUnused is how long a file is kept that neither its notes nor their history show.
+	// keepUnused is how long a file is kept that neither its notes, their history nor their open suggestions show.
 	keepUnused = 30 * 24 * time.Hour
 	// usedInterval is how often a file is looked for in its note.
 	usedInterval = 24 * time.Hour
@@ -95,7 +97,7 @@ func (s Store) AddPiece(ctx context.Context, actor note.Actor, id ID, piece []by
 			return File{}, fmt.Errorf("update file %s: %w", id, err)
 		}
 		if f.Complete() {
-			doubled, err := s.Storage.Complete(pieces, string(id), f.Hash)
+			doubled, err := s.complete(f, pieces)
 			if err != nil {
 				return File{}, fmt.Errorf("complete file %s: %w", id, err)
 			}
@@ -103,6 +105,15 @@ func (s Store) AddPiece(ctx context.Context, actor note.Actor, id ID, piece []by
 		}
 		return f, usage.Add(tx, actor.Workspace, usage.FilesShard, more)
 	})
+}
+
+// complete returns how many bytes are not stored, because an equal file has them.
+func (s Store) complete(f File, pieces storage.Pieces) (int64, error) {
+	doubled, err := s.Storage.Complete(pieces, string(f.ID), f.Hash)
+	if err == nil && extract.Reads(f.Type) {
+		err = filetext.Later(pieces.Tx)
+	}
+	return doubled, err
 }
 
 // File returns a file, if the actor may do want with the note that it was added to.
@@ -125,8 +136,26 @@ func (s Store) Of(ctx context.Context, actor note.Actor, id note.ID) ([]File, er
 		if err := access.Check(tx, actor, id, note.ToReadTrashed); err != nil {
 			return nil, err
 		}
-		return all, tx.Where("id = any(array("+filesOf("?")+")) and received = size", id, id).Order("created_at, id").Find(&all).Error
+		complete := tx.Where("id = any(array("+filesOf("?")+")) and received = size", id, id)
+		if err := complete.Order("created_at, id").Find(&all).Error; err != nil {
+			return nil, err
+		}
+		return all, addOutcomes(tx, all)
 	})
+}
+
+func addOutcomes(tx *gorm.DB, all []File) error {
+	var hashes [][]byte
+	for _, f := range all {
+		hashes = append(hashes, f.Hash)
+	}
+	outcomes, err := filetext.Outcomes(tx, hashes)
+	for i, f := range all {
+		if all[i].Search = outcomes[string(f.Hash)]; !extract.Reads(f.Type) {
+			all[i].Search = extract.Unsupported
+		}
+	}
+	return err
 }
 
 // Restored counts all files as used now, because an archive does not say when a note last showed them.
@@ -145,6 +174,8 @@ where own(f.workspace_id) and f.id = any($1::uuid[]) and (f.used_at < $2) is tru
 			where own(n.workspace_id) and n.id = has.note_id and strpos(n.body, f.id::text) > 0 offset 0)
 		or exists (select from note_revisions r
 			where own(r.workspace_id) and r.note_id = has.note_id and strpos(r.body, f.id::text) > 0 offset 0)
+		or exists (select from note_threads t where own(t.workspace_id) and t.note_id = has.note_id
+			and t.resolved_at is null and strpos(t.suggestion, f.id::text) > 0 offset 0)
 	offset 0)`, now)
 	if err != nil {
 		return err

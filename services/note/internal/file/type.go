@@ -26,11 +26,13 @@ func typeOf(head []byte) string {
 			return "video/mp4"
 		}
 	}
-	const maxProlog = 8 << 10
+	const maxProlog, plainText = 8 << 10, "text/plain; charset=utf-8"
 	found := http.DetectContentType(head)
 	switch start := string(head[:min(len(head), 4)]); {
 	case strings.HasPrefix(found, "text/") && svg.Match(head[:min(len(head), maxProlog)]):
 		return "image/svg+xml"
+	case (found == "image/bmp" || found == "audio/mpeg") && http.DetectContentType(head[1:]) == plainText:
+		return plainText // such as "BMI,Name" or "ID3,Name"
 	case start == "fLaC":
 		return "audio/flac"
 	case len(start) == 4 && start[0] == 0xff && start[1]&0xe6 == 0xe2: // a frame of layer III, without a tag before it

@@ -30,6 +30,11 @@ func NewIn(text, before string) (ids []string) {
 	return ids
 }
 
+// IsReplaced reports whether a text has lost the address of a file, and got that of another.
+func IsReplaced(before, after string) bool {
+	return len(NewIn(after, before)) > 0 && len(NewIn(before, after)) > 0
+}
+
 // use says that a note has a file that was added to another note.
 type use struct {
 	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`

@@ -5,6 +5,11 @@
 //   - One transaction at a time indexes a workspace, and the versions that it sees never go back.
 //   - A note is read once and parsed at most once for all extractors.
 //   - Workspaces take turns, and so do the people in each. A note that fails delays no other.
+//
+// A mark is a row of note_search_queue. A restore, an upgrade or new languages mark all notes. A transaction indexes
+// up to 64 kB of one person's notes, or one larger note, and a note that fails is retried alone with growing delays.
+// While somebody keeps typing in a body, its search document may stay for 30 s: the indexer then only advances
+// note_search.version, and stores a mark that is due later. Tasks, properties and mentions do not wait.
 package index
 
 import (
@@ -97,7 +102,7 @@ func Each(tx *gorm.DB, ids []string, use func(*Note)) error {
 // in memory. The caller appends the returned events last.
 func (all Extractors) Update(tx *gorm.DB, in note.WorkspaceID, ids []note.ID) (events []event.Event, _ error) {
 	var notes []*Note
-	sorted := slices.Sorted(slices.Values(postgres.IDs(ids))) // 0.4.0 locks documents in this order, too
+	sorted := slices.Sorted(slices.Values(postgres.IDs(ids))) // the order of the locks
 	if err := Each(tx, sorted, func(n *Note) { notes = append(notes, n) }); err != nil {
 		return nil, err
 	}

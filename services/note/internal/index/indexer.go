@@ -14,10 +14,10 @@ import (
 	"noteworks.dev/services/internal/background"
 	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/telemetry"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 	"go.opentelemetry.io/otel/trace"
 
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/cause"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/telemetry"
 )
 
 // spans are those of a turn: one in the trace of each recorded change.

@@ -26,8 +26,7 @@ var (
 // queue is read by its indexes.
 const beginTurn = `select pg_try_advisory_xact_lock(
 	hashtextextended('index:' || current_setting('noteworks.workspace_id'), 0))
-from (select set_config('noteworks.indexer', 'on', true),
-	set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)) settings`
+from (select set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)) settings`
 
 const selectNextPerson = `-- SELECT note_search_queue
 (select person_id from note_search_queue

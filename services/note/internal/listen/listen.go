@@ -7,6 +7,7 @@ package listen
 
 import (
 	"context"
+	"errors"
 	"strings"
 
 	"gorm.io/gorm"
@@ -19,6 +20,7 @@ import (
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/filetext"
 	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -109,7 +111,7 @@ func registerWorkspaces(in *inbox.Inbox, db *postgres.DB) {
 		}
 		languages := strings.Join(e.GetPolicy().GetSearchLanguages(), ",")
 		if languages != was.SearchLanguages && e.GetVersion() > was.Version {
-			if err := job.Add(tx.DB, index.Reindex{}); err != nil {
+			if err := errors.Join(job.Add(tx.DB, index.Reindex{}), filetext.Later(tx.DB)); err != nil {
 				return err
 			}
 		}

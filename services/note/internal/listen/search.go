@@ -69,6 +69,7 @@ func RegisterSearch(in *inbox.Inbox, indexer *index.Indexer, hooks webhook.Webho
 	})
 	inbox.Ignore[*notev1.NoteRestored](in)
 	inbox.Ignore[*notev1.NoteRestricted](in)
+	inbox.Ignore[*notev1.NoteStatusChanged](in)
 	inbox.Ignore[*notev1.NoteShared](in)
 	inbox.Ignore[*notev1.NoteUnshared](in)
 	inbox.Ignore[*notev1.NoteGroupsChanged](in)

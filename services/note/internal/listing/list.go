@@ -56,11 +56,23 @@ func (l Lister) List() (page note.Page[Item], err error) {
 	}
 	ids := note.PageOf(found, l.Limit, func(p note.Position) (string, note.Position) { return p.ID, p })
 	page.Next = ids.Next
-	page.Items, err = l.Read(ids.Items, note.ExcerptLength, func(i *Item) { i.Excerpt = note.Excerpt(i.Body) })
-	if err == nil && l.View == ViewTrash {
+	page.Items, err = l.Read(ids.Items, note.ExcerptLength, addExcerpt)
+	if err == nil && (l.WithPaths || l.View == ViewTrash) {
 		err = l.AddPaths(page.Items)
 	}
 	return page, err
+}
+
+func addExcerpt(i *Item) { i.Excerpt = note.Excerpt(i.Body) }
+
+// WithPaths returns those of the notes that the actor sees, in this order, with the notes above them.
+func WithPaths(tx *gorm.DB, actor note.Actor, ids []string) ([]Item, error) {
+	l := Lister{tx: tx, actor: actor}
+	items, err := l.Read(ids, note.ExcerptLength, addExcerpt)
+	if err != nil {
+		return nil, err
+	}
+	return items, l.AddPaths(items)
 }
 
 // After pageBytes of text, a page reads only the first shortText characters of its other notes.

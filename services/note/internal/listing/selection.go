@@ -47,6 +47,13 @@ type Selection struct {
 	Below note.ID
 	// ForGroup selects the notes in which a group or everybody has a role, or the others.
 	ForGroup *bool
+	// Verification selects the notes that are "verified", "overdue" or "changed" at the time Now.
+	Verification string
+	Now          time.Time
+	// IDs, unless it is empty, selects these notes.
+	IDs []note.ID
+	// WithPaths adds the notes above each item.
+	WithPaths bool
 	note.Window
 }
 
@@ -68,13 +75,20 @@ type filter struct {
 	Below       note.ID `json:"below,omitempty"`
 	HasChildren *bool   `json:"hasChildren,omitempty"`
 	ForGroup    *bool   `json:"forGroup,omitempty"`
+
+	IDs          []note.ID `json:"ids,omitempty"`
+	Verification string    `json:"verification,omitempty"`
+	Now          time.Time `json:"now,omitzero"`
 }
 
 func (l Lister) filter() filter {
 	f := filter{
 		View:       [...]string{"all", "mine", "shared", "pinned", "archived", "trash"}[l.View],
 		WholeTrash: l.wholeTrash, Author: l.Author, Tag: note.TagKey(l.Tag), Subtags: l.IncludeSubtags,
-		Parent: l.Parent, Below: l.Below, HasChildren: l.HasChildren, ForGroup: l.ForGroup,
+		Parent: l.Parent, Below: l.Below, HasChildren: l.HasChildren, ForGroup: l.ForGroup, IDs: l.IDs,
+	}
+	if l.Verification != "" {
+		f.Verification, f.Now = l.Verification, l.Now
 	}
 	if l.Top {
 		f.OnlyTop = l.actor.Restrictions.Below

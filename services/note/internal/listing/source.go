@@ -25,6 +25,9 @@ func (l Lister) ofView() source {
 }
 
 func (l Lister) ofTree() (all []source) {
+	if len(l.IDs) > 0 {
+		all = append(all, "ids")
+	}
 	if l.ofSiblings() {
 		all = append(all, "siblings")
 	}
@@ -44,6 +47,13 @@ func (l Lister) ofTag() []source {
 	return []source{"tag"}
 }
 
+func (l Lister) ofVerification() []source {
+	if l.Verification == "" {
+		return nil
+	}
+	return []source{"verified"}
+}
+
 const countCandidates = `-- SELECT notes
 select count(*) from (select from candidates_of(:'source', :'person', :'selection') limit :'limit') c`
 
@@ -51,7 +61,7 @@ select count(*) from (select from candidates_of(:'source', :'person', :'selectio
 func (l Lister) smallSource() (from source, isFew bool, err error) {
 	args := l.Args()
 	args["limit"] = fewNotes + 1
-	for _, from = range slices.Concat(l.ofTree(), []source{l.ofView()}, l.ofTag()) {
+	for _, from = range slices.Concat(l.ofTree(), []source{l.ofView()}, l.ofTag(), l.ofVerification()) {
 		args["source"] = from
 		count, _, err := postgres.Row(l.tx, postgres.Value[int], countCandidates, args)
 		if err != nil || count <= fewNotes {

@@ -52,10 +52,19 @@ type listedNote struct {
 	Tags        []string `json:"tags,omitempty"`
 	Parent      note.ID  `json:"parent,omitempty"`
 	HasChildren bool     `json:"hasChildren,omitempty"`
+	Status      string   `json:"status,omitempty"`
 	Archived    bool     `json:"archived,omitempty"`
 	// Section is the heading above the excerpt of a hit.
 	Section      string   `json:"section,omitempty"`
 	MissingWords []string `json:"missingWords,omitempty"`
+
+	File *foundFile `json:"file,omitempty" jsonschema:"The attached file that the excerpt is from."`
+}
+
+type foundFile struct {
+	Name  string `json:"name"`
+	Page  int    `json:"page,omitempty"`
+	Sheet string `json:"sheet,omitempty"`
 }
 
 func (t *Tools) searchNotes(ctx context.Context, actor note.Actor, in searchInput) (noteList, error) {
@@ -82,10 +91,13 @@ func (t *Tools) list(ctx context.Context, actor note.Actor, params noterest.List
 	for _, i := range page.Items {
 		n := listedNote{
 			ID: i.ID, Title: i.Title, Excerpt: i.Excerpt, UpdatedAt: stamp(i.UpdatedAt), Tags: i.Tags, Parent: i.Parent, HasChildren: i.HasChildren,
-			Archived: i.Marks.Archived,
+			Archived: i.Marks.Archived, Status: statusOf(&i.Access, t.Notes.DB.Now()),
 		}
 		if match := page.Matches[i.ID]; match != nil {
 			n.Section, n.MissingWords = match.Heading, match.Missing
+			if f := match.File; f != nil {
+				n.File = &foundFile{Name: f.Name, Page: f.Page, Sheet: f.Sheet}
+			}
 		}
 		out.Notes = append(out.Notes, n)
 	}

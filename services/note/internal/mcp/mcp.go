@@ -16,7 +16,6 @@ import (
 
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/version"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/admission"
@@ -31,6 +30,7 @@ import (
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/typing"
+	"noteworks.dev/services/telemetry"
 )
 
 // Tools has what the tools use. All fields must be set.

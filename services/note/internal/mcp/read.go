@@ -10,9 +10,9 @@ import (
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
+	"noteworks.dev/services/telemetry"
 )
 
 const (
@@ -34,6 +34,7 @@ type noteText struct {
 	Title      string    `json:"title"`
 	Body       string    `json:"body"`
 	Version    int32     `json:"version"`
+	Status     string    `json:"status,omitempty" jsonschema:"Whether it is verified, locked or retired."`
 	NextOffset int       `json:"nextOffset,omitempty" jsonschema:"Present if the text goes on after body."`
 	Outline    []heading `json:"outline,omitempty"`
 }
@@ -73,7 +74,7 @@ func (t *Tools) readNote(ctx context.Context, actor note.Actor, in readInput) (n
 	if err != nil {
 		return noteText{}, err
 	}
-	out := noteText{ID: id, Title: n.Title, Version: n.Version}
+	out := noteText{ID: id, Title: n.Title, Version: n.Version, Status: statusOf(&n, t.Notes.DB.Now())}
 	return out, out.show(edit.PlainBreaks(n.Body), in.Section, in.Offset)
 }
 

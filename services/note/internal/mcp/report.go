@@ -15,7 +15,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 // startSpan begins the span of a call. The protocol carries a client's trace in _meta. If the request's headers have

@@ -14,6 +14,11 @@
 //     change is one conflict. Accepting all conflicts loses no word and doubles no unit either.
 //   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
 //
+// A line break in a paragraph ends no sentence. Nor does a full stop that may belong to an abbreviation, unless one of
+// the texts shows that it does. A line that starts with a time such as 09:00 begins a unit if its paragraph begins with
+// one or has two. Equal units are told apart by their places, and a unit that both sides have moved keeps its saved
+// place. Up to 8 kB of new sentences behind one that both have replaced belong to its conflict.
+//
 // The three texts are parsed into trees of nodes. match pairs the nodes into units, arrange builds the result's
 // tree of them, and write turns it into text. A block that both sides have changed takes the same steps with its
 // sentences or lines.

@@ -33,6 +33,9 @@ func (s *score) add(c *mergetest.Case, isClean bool, took time.Duration, texts .
 }
 
 // BenchmarkRealEdits is `make bench-merge`.
+// It takes the Markdown files that both parents of a merge commit changed. A word is lost if both sides have it and
+// the result does not. Text is doubled if a sentence or line of 30 letters is there more often than the sides
+// explain. For git, a conflict counts with the saved side, and after accepting with the late one.
 func BenchmarkRealEdits(b *testing.B) {
 	var cases []mergetest.Case
 	for repository := range strings.FieldsSeq(os.Getenv("REPOS")) {

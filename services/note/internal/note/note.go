@@ -36,6 +36,8 @@ type Actor struct {
 	Workspace WorkspaceID
 	// Session is the session or the API token of the request; empty for work without one.
 	Session string
+	// ByToken means that a program acts for the person.
+	ByToken bool
 	// Outsider means that the person is a guest of the workspace.
 	Outsider bool
 	// Guest is set if somebody without an account comments by a public link that Person created.
@@ -98,6 +100,10 @@ type Access struct {
 	Restricted bool
 	// Draft means that visitors get neither the note nor those below it.
 	Draft bool
+	// Locked means that apps do not offer to edit the note. The service refuses nothing because of it.
+	Locked       bool
+	Verification *Verification // or nil
+	Retirement   *Retirement   // or nil
 	// HasChildren counts only those that the viewer sees.
 	HasChildren bool
 	// Names; empty if this service does not know them.

@@ -28,6 +28,9 @@ func (r Restrictions) Narrow(a *Access) {
 	if a.ID == r.Below {
 		a.Parent = ""
 	}
+	if r.Below != "" && a.Retirement != nil { // these notes may be outside
+		a.Retirement.Above, a.Retirement.Replacement = nil, nil
+	}
 	if r.OnlySuggest {
 		a.Role = min(a.Role, RoleCommenter)
 	}

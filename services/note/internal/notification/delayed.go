@@ -5,9 +5,9 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/cause"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/telemetry"
 )
 
 // Delayed has the events that tell a person of changes minutes later.

@@ -71,13 +71,15 @@ type Notice struct {
 	First []postgres.Statement
 }
 
-// Outcome is what became of a suggestion.
+// Outcome is what became of a suggestion or a verification.
 type Outcome string
 
 // The outcomes.
 const (
 	Accepted Outcome = "accepted"
 	Rejected Outcome = "rejected"
+	// ReviewDue means that a verification has ended.
+	ReviewDue Outcome = "review"
 )
 
 // atOnce limits the people of one statement and one event. Groups with more members get a job, so that

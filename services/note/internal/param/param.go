@@ -127,7 +127,7 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (listing.Selection,
 		return listing.Selection{}, List{},
 			errs.Invalid("invalid-view", "A view is all, mine, shared, pinned, archived or trash.").WithField("view")
 	}
-	q.View = view
+	q.View, q.WithPaths = view, p.WithPath != nil && *p.WithPath
 	l := List{Name: "notes", Actor: actor, Of: []string{name, note.TagKey(q.Tag), q.Words}}
 	includes(&q, &l, p)
 	err := inTree(&q, &l, p)
@@ -138,6 +138,19 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (listing.Selection,
 		q.Window, err = Window(p.Cursor, p.Limit, l)
 	}
 	return q, l, err
+}
+
+// NoteIDs reads the parameter ids.
+func NoteIDs(list string) (ids []note.ID, err error) {
+	const most = 100
+	for id := range strings.SplitSeq(list, ",") {
+		if !Canonical(id) || len(ids) == most {
+			invalid := errs.Invalid("invalid-ids", "ids should be up to %d ids of notes, separated by commas.", most)
+			return nil, invalid.WithField("ids")
+		}
+		ids = append(ids, note.ID(id))
+	}
+	return ids, nil
 }
 
 // includes reads the parameters that add notes to a list.
@@ -163,6 +176,10 @@ func inTree(q *listing.Selection, l *List, p noterest.ListNotesParams) (err erro
 		l.Of = append(l.Of, "below", *p.Below)
 		q.Below, err = NoteID(*p.Below)
 	}
+	if p.Ids != nil && err == nil {
+		l.Of = append(l.Of, "ids", *p.Ids)
+		q.IDs, err = NoteIDs(*p.Ids)
+	}
 	if p.HasChildren != nil {
 		q.HasChildren = p.HasChildren
 		l.Of = append(l.Of, "children", strconv.FormatBool(*p.HasChildren))
@@ -186,6 +203,13 @@ func filters(q *listing.Selection, l *List, p noterest.ListNotesParams) error {
 			return errs.Invalid("invalid-author", "An author is a person's id.").WithField("author")
 		}
 		q.Author, l.Of = note.PersonID(*p.Author), append(l.Of, "author", *p.Author)
+	}
+	if p.Verification != nil {
+		if !p.Verification.Valid() {
+			return errs.Invalid("invalid-verification", "A verification is verified, overdue or changed.").
+				WithField("verification")
+		}
+		q.Verification, l.Of = string(*p.Verification), append(l.Of, "verification", string(*p.Verification))
 	}
 	if p.ChangedSince != nil {
 		q.Since, l.Of = *p.ChangedSince, append(l.Of, "since", p.ChangedSince.UTC().String())

@@ -19,6 +19,7 @@ func Rows(actor note.Actor, parent note.ID, p noterest.ListRowsParams) (q proper
 	if p.Sort != nil && !decode(*p.Sort, &q.Sorts) {
 		return q, l, property.ErrSort()
 	}
+	q.Deep, q.NoTemplates = p.Deep != nil && *p.Deep, p.NoTemplates != nil && *p.NoTemplates
 	if p.GroupBy != nil {
 		q.GroupBy = *p.GroupBy
 	}
@@ -35,7 +36,7 @@ func Rows(actor note.Actor, parent note.ID, p noterest.ListRowsParams) (q proper
 
 // RowList identifies the list of a query for its cursors.
 func RowList(actor note.Actor, parent note.ID, q property.Query) List {
-	of := []string{string(parent), postgres.JSON(q.Filters), postgres.JSON(q.Sorts), q.GroupBy}
+	of := []string{string(parent), postgres.JSON(q.Filters), postgres.JSON(q.Sorts), q.GroupBy, postgres.JSON(q.Reach)}
 	return List{Name: "rows", Actor: actor, Of: of}
 }
 

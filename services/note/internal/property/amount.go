@@ -1,13 +1,8 @@
 package property
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
-
-	"golang.org/x/text/currency"
 )
 
 const (
@@ -15,9 +10,9 @@ const (
 	spaces = " \u00a0\u202f"
 )
 
-// amount is a number, perhaps with a currency or a percent sign. Its two values differ if it is
-// ambiguous, as 1,200 is.
+// amount is a number of some unit, which may be empty. Its two values differ if it is ambiguous, as 1,200 is.
 type amount struct {
+	unit                 string
 	withPoint, withComma float64 // as the decimal separator
 }
 
@@ -28,19 +23,19 @@ func parseAmount(text string) (a amount, vote int, ok bool) {
 	if from < 0 || len(text) > keyLength || strings.Trim(text[from:to], digits+spaces+".,'’") != "" {
 		return a, 0, false
 	}
-	if strings.HasSuffix(text[:from], ".") && !isUnit(text[:from]) {
+	if strings.HasSuffix(text[:from], ".") && !isCurrency(text[:from]) {
 		from-- // as in .5
 	}
 	before, after := text[:from], strings.TrimRight(text[to:], ".")
 	if strings.Contains(before, "(") && strings.Contains(after, ")") { // as accountants write a negative amount
 		before, after = strings.Replace(before, "(", "-", 1), strings.Replace(after, ")", "", 1)
 	}
-	sign := 1.0
-	if strings.ContainsAny(before, "-−") {
-		sign = -1
-	}
-	if !isUnit(strings.Trim(before, spaces+"+-−")) || !isUnit(strings.Trim(after, spaces)) {
+	unit, factor, ok := unitOf(strings.Trim(before, spaces+"+-−"), strings.Trim(after, spaces))
+	if !ok {
 		return a, 0, false
+	}
+	if strings.ContainsAny(before, "-−") {
+		factor = -factor
 	}
 	point, fitsPoint := parseNumber(text[from:to], ".", ",")
 	comma, fitsComma := parseNumber(text[from:to], ",", ".")
@@ -50,26 +45,7 @@ func parseAmount(text string) (a amount, vote int, ok bool) {
 	case fitsComma && !fitsPoint:
 		point, vote = comma, 1
 	}
-	return amount{withPoint: sign * point, withComma: sign * comma}, vote, fitsPoint || fitsComma
-}
-
-var measure = regexp.MustCompile(`^(?:°[CF]|[kcm]?[gml][²³]?|h|min|s|[kMGT]B|kWh?)$`)
-
-func isUnit(text string) bool {
-	switch text {
-	case "", "%", "kr", "kr.", "Fr", "Fr.", "zł", "Kč", "Ft", "Rp", "円", "元": // neither a symbol nor a code
-		return true
-	}
-	if measure.MatchString(text) {
-		return true
-	}
-	symbol := strings.TrimLeftFunc(text, unicode.IsUpper) // as in CA$
-	if symbol == "" {
-		_, err := currency.ParseISO(text)
-		return err == nil
-	}
-	r, size := utf8.DecodeRuneInString(symbol)
-	return size == len(symbol) && unicode.Is(unicode.Sc, r)
+	return amount{unit: unit, withPoint: factor * point, withComma: factor * comma}, vote, fitsPoint || fitsComma
 }
 
 // parseNumber reads digits with these separators. Spaces and apostrophes separate thousands, too.

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/search"
 )
 
 // Operator says how a Filter compares.
@@ -63,7 +63,7 @@ func (f Filter) matches(v frontmatter.Value, zone *time.Location) bool {
 	case f.Operator == Equals && len(texts) == 0:
 		return f.Value == "false"
 	case f.Operator == Contains && !v.IsList && linkIn(f.Value) == nil:
-		return strings.Contains(search.Fold(label(strings.Join(texts, ""))), search.Fold(f.Value))
+		return strings.Contains(fold.Text(label(strings.Join(texts, ""))), fold.Text(f.Value))
 	}
 	return slices.ContainsFunc(texts, func(text string) bool {
 		day := dayOf(text, zone)

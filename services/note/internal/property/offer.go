@@ -21,12 +21,21 @@ type Offer struct {
 }
 
 const selectOffers = `-- SELECT note_properties
-with sibling as (
-	select i.properties from (select * from siblings_of(:'person', :'selection') order by position desc offset 0) s,
+with source as (
+	select note_id, position from siblings_of(:'person', :'selection') where not :'deep'
+	union all select note_id, position from branch_of((:'selection'::jsonb ->> 'parent')::uuid, :'person')
+	where :'deep' and steps > 0
+), in_template as (
+	select below.note_id from note_tags tag, lateral branch_of(tag.note_id, :'person') below
+	where own(tag.workspace_id) and :'no_templates' and tag.tag_key = 'template'
+		and tag.note_id in (select note_id from source)
+), sibling as (
+	select i.properties from (select * from source order by position desc offset 0) s,
 		lateral (select properties from note_properties where own(workspace_id) and note_id = s.note_id offset 0) i
 	where (select max(role) from roles_in(s.note_id, :'person')) > 0
 		and (select trashed_at is null from notes where own(workspace_id) and id = s.note_id)
 		and not (:'unrestricted' and (select restricted from places where own(workspace_id) and note_id = s.note_id))
+		and s.note_id not in (select note_id from in_template)
 	order by s.position desc limit :'sampled'
 ), entry as (
 	select e.key as name, e.value, jsonb_typeof(e.value) = 'array' as is_list from sibling, jsonb_each(properties) e
@@ -41,10 +50,12 @@ with sibling as (
 select name, is_list, coalesce(jsonb_agg(text order by rank) filter (where rank <= :'values'), '[]')
 from named left join counted using (name) group by name, uses, is_list order by uses desc, name`
 
-// Offers returns the properties of the children of a note that the actor sees, the most frequent first.
+// Offers returns the properties of the notes below one that the actor sees, the most frequent first.
 // Without a parent, they are those of the notes at the top. With unrestricted, they are those
-// that every reader of the parent sees.
-func (s Properties) Offers(ctx context.Context, actor note.Actor, parent note.ID, unrestricted bool) ([]Offer, error) {
+// of the children that every reader of the parent sees.
+func (s Properties) Offers(
+	ctx context.Context, actor note.Actor, parent note.ID, reach Reach, unrestricted bool,
+) ([]Offer, error) {
 	selection := map[string]any{"top": true}
 	switch {
 	case parent != "":
@@ -63,6 +74,7 @@ func (s Properties) Offers(ctx context.Context, actor note.Actor, parent note.ID
 			return o, err
 		}, selectOffers, postgres.Named{
 			"person": actor.Person, "selection": postgres.JSON(selection), "unrestricted": unrestricted,
+			"deep": reach.Deep && parent != "" && !unrestricted, "no_templates": reach.NoTemplates,
 			"sampled": maxSampled, "names": maxNames, "values": maxValues, "bytes": maxOffered,
 		})
 	})

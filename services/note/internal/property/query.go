@@ -15,15 +15,20 @@ const (
 	Title   = "file.name"
 	Created = "file.ctime"
 	Updated = "file.mtime"
+	// Verification is our own addition. Its values are those of the SQL function verification_state.
+	Verification = "file.verification"
 )
 
-func isBuiltIn(name string) bool { return name == Title || name == Created || name == Updated }
+func isBuiltIn(name string) bool {
+	return slices.Contains([]string{Title, Created, Updated, Verification}, name)
+}
 
 // MaxFilters and MaxSorts limit a query.
 const MaxFilters, MaxSorts = 10, 3
 
-// Query selects and orders the children of a note.
+// Query selects and orders the notes below one.
 type Query struct {
+	Reach
 	// Filters must all hold.
 	Filters []Filter
 	// Sorts decide in turn, and then the order of the tree.
@@ -33,6 +38,21 @@ type Query struct {
 	// Zone decides on which day a time with an offset is. Nil means UTC.
 	Zone *time.Location
 	note.Window
+}
+
+// Reach says which of the notes below a view's source are its rows. The zero value means all children.
+type Reach struct {
+	// Deep adds the notes below the children.
+	Deep bool
+	// NoTemplates leaves out templates, with the notes below them.
+	NoTemplates bool
+}
+
+func (r Reach) depth() int {
+	if r.Deep {
+		return note.MaxDepth
+	}
+	return 1
 }
 
 // Sort orders by one property: amounts by their value, and other texts as people expect. Empty ones come last.

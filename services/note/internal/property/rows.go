@@ -16,7 +16,7 @@ import (
 	"noteworks.dev/services/note/internal/postgres"
 )
 
-// Row is a child with its properties.
+// Row is a note with its properties.
 type Row struct {
 	ID                   note.ID
 	Title                string
@@ -24,9 +24,12 @@ type Row struct {
 	// OfVersion is as in the index, so its Version is 0 for a note that has never had properties.
 	OfVersion
 	CanEdit bool
+	// Verification may be nil. IsChanged means that the note has another version than that one.
+	Verification                   *note.Verification
+	IsChanged, IsRetired, IsLocked bool
 }
 
-// Rows is a page of the selected children.
+// Rows is a page of the selected notes.
 type Rows struct {
 	note.Page[Row]
 	// Count is the number of all that are selected.
@@ -39,11 +42,12 @@ type Rows struct {
 // child is what decides the place of a row.
 type child struct {
 	id     note.ID
+	number int // in the outline of a deep view
 	keys   []sortKey
 	groups []*Group
 }
 
-// Rows returns the children of a note that the actor sees and the query selects.
+// Rows returns the notes below one that the actor sees and the query selects.
 func (s Properties) Rows(ctx context.Context, actor note.Actor, parent note.ID, q Query) (rows Rows, err error) {
 	if err := q.check(); err != nil {
 		return rows, err
@@ -58,7 +62,7 @@ func (s Properties) Rows(ctx context.Context, actor note.Actor, parent note.ID, 
 			return nil, err
 		}
 		groups, columns = grouping{}, q.columns()
-		return q.selectChildren(tx, actor, parent, groups, columns)
+		return q.selectChildren(tx, actor, parent, s.DB.Now(), groups, columns)
 	})
 	if err != nil {
 		return rows, err
@@ -76,40 +80,46 @@ func (s Properties) Rows(ctx context.Context, actor note.Actor, parent note.ID, 
 	return rows, err
 }
 
-// Children in the scope of their parent have its roles, so only the others need a look at theirs.
+// It leaves out only the top of a trashed or template branch. The outline drops what is below.
 const selectChildren = `-- SELECT note_properties
-select p.note_id,
+select p.note_id::text, case when :'depth' > 1 then p.parent_id::text else '' end,
 	case when cardinality(:'names'::text[]) > 0 then array_to_json(array(
 		select coalesce(i.properties -> name, i.properties -> (
 			select key from jsonb_object_keys(i.properties) key where lower(key) = lower(name) limit 1))
 		from unnest(:'names'::text[]) name)) end,
-	n.title, n.created_at, n.updated_at, case when :'with_tags' then n.tags end
-from (select note_id, scope_id, position from places
-	where own(workspace_id) and parent_id = :'parent' order by position, note_id offset 0) p
+	n.title, n.created_at, n.updated_at, case when :'with_tags' then n.tags end,
+	case when :'with_state' then (select * from verification_state(p.note_id, :'now')) end
+from (select note_id, parent_id, position, steps from branch_down(:'parent', :'person', :'depth') where steps > 0
+	order by steps, position, note_id offset 0) p
 left join lateral (select properties from note_properties
 	where own(workspace_id) and cardinality(:'names'::text[]) > 0 and note_id = p.note_id offset 0) i on true
 left join lateral (select title, created_at, updated_at, tags from notes
 	where own(workspace_id) and :'with_notes' and id = p.note_id offset 0) n on true
 where p.note_id not in (select id from notes
 		where own(workspace_id) and trashed_at is not null and trashed_with is null)
-	and (p.scope_id = (select scope_id from places where own(workspace_id) and note_id = :'parent')
-		or (select max(role) from roles_in(p.note_id, :'person')) > 0)
-order by p.position, p.note_id`
+	and p.note_id not in (select note_id from note_tags
+		where own(workspace_id) and :'no_templates' and tag_key = 'template')
+order by p.steps, p.position, p.note_id`
 
 // selectChildren reads only the properties that the query compares, and keeps only their keys.
 func (q Query) selectChildren(
-	tx *gorm.DB, actor note.Actor, parent note.ID, groups grouping, columns []column,
+	tx *gorm.DB, actor note.Actor, parent note.ID, now time.Time, groups grouping, columns []column,
 ) (all []child, _ error) {
 	names := q.names()
 	withTags := slices.ContainsFunc(q.Filters, Filter.readsTags)
+	withState := slices.Contains(names, Verification)
 	withNotes := slices.ContainsFunc(names, isBuiltIn)
 	names = slices.DeleteFunc(names, isBuiltIn)
+	tree := newOutline(parent)
+	var id, above string
 	err := postgres.Each(tx, func(s postgres.Scanner) error {
-		var (
-			c child
-			r compared
-		)
-		if err := s.Scan(&c.id, jsonInto{&r.values}, &r.title, &r.created, &r.updated, jsonInto{&r.tags}); err != nil {
+		var r compared
+		err := s.Scan(&id, &above, jsonInto{&r.values}, &r.title, &r.created, &r.updated, jsonInto{&r.tags}, &r.state)
+		c, isIn := child{id: note.ID(id)}, true
+		if q.Deep {
+			c.number, isIn = tree.add(above, id)
+		}
+		if err != nil || !isIn {
 			return err
 		}
 		r.names = names
@@ -130,10 +140,13 @@ func (q Query) selectChildren(
 		return nil
 	}, selectChildren, postgres.Named{
 		"parent": parent, "person": actor.Person, "names": names, "with_notes": withNotes || withTags,
-		"with_tags": withTags,
+		"with_tags": withTags, "with_state": withState, "now": now, "depth": q.depth(), "no_templates": q.NoTemplates,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("read the children of note %s: %w", parent, err)
+	}
+	if q.Deep {
+		tree.sort(all)
 	}
 	return all, nil
 }
@@ -143,7 +156,7 @@ type compared struct {
 	names            []string
 	values           []any // decoded JSON, one for each name
 	tags             []string
-	title            *string
+	title, state     *string
 	created, updated *time.Time
 }
 
@@ -156,6 +169,8 @@ func (c compared) value(name string) frontmatter.Value {
 		return frontmatter.Text(c.created.UTC().Format(sortable))
 	case name == Updated && c.updated != nil:
 		return frontmatter.Text(c.updated.UTC().Format(sortable))
+	case name == Verification && c.state != nil:
+		return frontmatter.Text(*c.state)
 	case isBuiltIn(name):
 		return frontmatter.Value{}
 	}
@@ -192,7 +207,9 @@ const sumBytes = `-- SELECT note_properties
 select coalesce(sum(bytes), 0) from note_properties where own(workspace_id) and note_id = any(:'ids'::uuid[])`
 
 const selectRows = `-- SELECT notes
-select n.id, n.title, n.created_at, n.updated_at, coalesce(i.version, 0), coalesce(i.properties, '{}'), role
+select n.id, n.title, n.created_at, n.updated_at, coalesce(i.version, 0), coalesce(i.properties, '{}'), role,
+	n.version, (select * from verification_of(n.id)), exists (select from retirement_of(n.id)),
+	(select locked from places where own(workspace_id) and note_id = n.id)
 from unnest((select :'ids'::uuid[])) with ordinality page (id, at)
 cross join lateral (select max(role) as role from roles_in(page.id, :'person')) held
 cross join lateral (select * from notes where own(workspace_id) and id = page.id and trashed_at is null offset 0) n
@@ -220,8 +237,13 @@ func (s Properties) readRows(ctx context.Context, actor note.Actor, page []child
 	mayEdit := actor.Restrictions.Permit(note.ToEdit) == nil
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]Row, error) {
 		return postgres.Rows(tx, func(s postgres.Scanner) (r Row, err error) {
-			var role note.Role
-			err = s.Scan(&r.ID, &r.Title, &r.CreatedAt, &r.UpdatedAt, &r.Version, jsonInto{&r.Values}, &role)
+			var (
+				role    note.Role
+				version int32
+			)
+			err = s.Scan(&r.ID, &r.Title, &r.CreatedAt, &r.UpdatedAt, &r.Version, jsonInto{&r.Values}, &role,
+				&version, postgres.NullJSON(&r.Verification), &r.IsRetired, &r.IsLocked)
+			r.IsChanged = r.Verification.IsChangedIn(version)
 			r.CanEdit = mayEdit && role >= note.RoleEditor
 			return r, err
 		}, selectRows, postgres.Named{"ids": ids, "person": actor.Person})

@@ -4,6 +4,7 @@
 // It guarantees:
 //   - A link works as long as its creator may share its note. It ends at restricted notes and at the trash.
 //   - No link shows a draft or a note below one, not even a link of that note.
+//   - Visitors learn that a note is retired, but not by whom, and nothing of its verification.
 //   - Visitors read only the comments whose authors knew it.
 //   - A page has no properties, nothing that may be meant as front matter, and no settings of views.
 //   - Files, linked notes and quotes are those of the published text, not of the stored one.
@@ -20,6 +21,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/file"
@@ -52,6 +54,9 @@ type Page struct {
 	Title, Text string
 	UpdatedAt   time.Time
 	Threads     []Thread
+	// Retired notes name their Replacement only if the link shows it.
+	Retired     bool
+	Replacement *note.Ref
 	Neighbours
 }
 
@@ -62,6 +67,11 @@ func (s Pages) Read(ctx context.Context, link Link, id note.ID) (Page, error) {
 		return Page{}, err
 	}
 	page := Page{ID: id, Title: n.Title, Text: public.markdown, UpdatedAt: n.UpdatedAt}
+	if page.Retired = n.Retirement != nil; page.Retired {
+		if page.Replacement, err = s.ifShown(ctx, link, n.Retirement.Replacement); err != nil {
+			return Page{}, err
+		}
+	}
 	if link.WithBelow {
 		if err := s.addNeighbours(ctx, link, &page); err != nil {
 			return Page{}, err
@@ -73,6 +83,18 @@ func (s Pages) Read(ctx context.Context, link Link, id note.ID) (Page, error) {
 		}
 	}
 	return page, nil
+}
+
+// ifShown returns nil unless the link shows a note.
+func (s Pages) ifShown(ctx context.Context, link Link, other *note.Ref) (*note.Ref, error) {
+	if other == nil {
+		return nil, nil
+	}
+	err := s.check(ctx, link, other.ID)
+	if kind := errs.KindOf(err); err != nil && (kind == errs.KindNotFound || kind == errs.KindForbidden) {
+		return nil, nil
+	}
+	return other, err
 }
 
 // open returns a note that the link shows, as it is stored, and its published text.

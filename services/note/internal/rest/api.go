@@ -20,7 +20,6 @@ import (
 	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/export"
@@ -40,8 +39,10 @@ import (
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
+	"noteworks.dev/services/note/internal/trust"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/webhook"
+	"noteworks.dev/services/telemetry"
 )
 
 // API handles requests. All fields must be set.
@@ -54,6 +55,7 @@ type API struct {
 	History       history.History
 	Shares        share.Shares
 	Marks         mark.Marks
+	Trust         trust.Notes
 	Trash         trash.Trash
 	Trees         tree.Trees
 	Threads       thread.Threads

@@ -20,7 +20,9 @@ func noteJSON(a *note.Access) noterest.Note {
 		Pinned: a.Marks.Pinned, Archived: a.Marks.Archived,
 		CreatedAt: a.CreatedAt, UpdatedAt: a.UpdatedAt, UpdatedBy: writer(a.UpdatedBy, a.UpdatedByName, a.UpdatedByAssistant), TrashedAt: when(a.TrashedAt),
 		ParentId: present(a.Parent), Restricted: a.Restricted, HasChildren: a.HasChildren, CreatedBy: who(a.CreatedBy, a.CreatedByName),
-		Draft: unlessZero(a.Draft),
+		Draft:  unlessZero(a.Draft),
+		Locked: unlessZero(a.Locked), Retirement: retirementJSON(a.Retirement),
+		Verification: verificationJSON(a.Verification, a.Verification.IsChangedIn(a.Version)),
 	}
 }
 
@@ -31,6 +33,8 @@ func itemJSON(i listing.Item, h *search.Match) noterest.NoteItem {
 		Pinned: i.Marks.Pinned, Archived: i.Marks.Archived, Shared: i.Shared,
 		CreatedAt: i.CreatedAt, UpdatedAt: i.UpdatedAt, UpdatedBy: writer(i.UpdatedBy, i.UpdatedByName, i.UpdatedByAssistant), TrashedAt: when(i.TrashedAt),
 		ParentId: present(i.Parent), Restricted: i.Restricted, HasChildren: i.HasChildren, CreatedBy: who(i.CreatedBy, i.CreatedByName),
+		Locked: unlessZero(i.Locked), Retirement: retirementJSON(i.Retirement),
+		Verification: verificationJSON(i.Verification, i.Verification.IsChangedIn(i.Version)),
 	}
 	if len(i.Path) > 0 {
 		item.Path = new(each(i.Path, titleJSON))
@@ -39,6 +43,11 @@ func itemJSON(i listing.Item, h *search.Match) noterest.NoteItem {
 		item.Hit = &noterest.Hit{Words: notNull(h.Words), MissingWords: notNull(h.Missing), Heading: present(h.Heading)}
 		if h.Line > 0 {
 			item.Hit.Line = &h.Line
+		}
+		if f := h.File; f != nil {
+			item.Hit.File = &noterest.FileHit{
+				Id: f.ID, Name: f.Name, Type: f.Type, Page: unlessZero(f.Page), Sheet: present(f.Sheet),
+			}
 		}
 	}
 	return item

@@ -6,9 +6,9 @@ import (
 	"net/http"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/export"
 	"noteworks.dev/services/note/internal/param"
+	"noteworks.dev/services/telemetry"
 )
 
 // ExportPath is the path of ExportNotes, which can take longer than other requests.

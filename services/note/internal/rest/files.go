@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -49,7 +50,13 @@ func (a *API) ListFiles(ctx context.Context, r noterest.ListFilesRequestObject) 
 	if err != nil {
 		return nil, err
 	}
-	return noterest.ListFiles200JSONResponse{Items: each(all, fileJSON)}, nil
+	return noterest.ListFiles200JSONResponse{Items: each(all, listedFileJSON)}, nil
+}
+
+func listedFileJSON(f file.File) noterest.File {
+	listed := fileJSON(f)
+	listed.Search = new(cmp.Or(string(f.Search), "waiting"))
+	return listed
 }
 
 // CreateFile is POST /api/v1/notes/{id}/files.

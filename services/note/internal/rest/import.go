@@ -8,6 +8,7 @@ import (
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/imports"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 )
@@ -82,7 +83,7 @@ func (a *API) ListMissingFiles(
 	ctx context.Context, r noterest.ListMissingFilesRequestObject,
 ) (noterest.ListMissingFilesResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	ids, err := noteIDs(r.Params.Ids)
+	ids, err := param.NoteIDs(r.Params.Ids)
 	if err != nil {
 		return nil, err
 	}

@@ -9,12 +9,12 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/backlink"
 	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/telemetry"
 )
 
 // ListNotes is GET /api/v1/notes.
@@ -148,7 +148,7 @@ func (a *API) GetNote(ctx context.Context, r noterest.GetNoteRequestObject) (not
 		return nil, err
 	}
 	tag, modified := param.ETag(n.Version), n.ModifiedAt().UTC().Format(http.TimeFormat)
-	inTree := n.Parent != "" || n.HasChildren
+	inTree := n.Parent != "" || n.HasChildren || n.Retirement != nil || n.Verification != nil
 	if inTree { // changes of other notes change the answer, and the date does not cover them
 		c.Header("Cache-Control", "no-store")
 	}

@@ -90,7 +90,8 @@ func (a *API) ListPropertyOffers(
 			return nil, err
 		}
 	}
-	offers, err := a.Properties.Offers(ctx, actor, parent, valueOf(r.Params.Unrestricted))
+	reach := property.Reach{Deep: valueOf(r.Params.Deep), NoTemplates: valueOf(r.Params.NoTemplates)}
+	offers, err := a.Properties.Offers(ctx, actor, parent, reach, valueOf(r.Params.Unrestricted))
 	items := each(offers, func(o property.Offer) noterest.PropertyOffer {
 		return noterest.PropertyOffer{Name: o.Name, List: o.IsList, Values: o.Values}
 	})
@@ -101,5 +102,7 @@ func rowJSON(r property.Row) noterest.Row {
 	return noterest.Row{
 		Id: string(r.ID), Title: r.Title, CreatedAt: r.CreatedAt.UTC(), UpdatedAt: r.UpdatedAt.UTC(),
 		Version: r.Version, Properties: r.Values, CanEdit: r.CanEdit,
+		Verification: verificationJSON(r.Verification, r.IsChanged), Retired: unlessZero(r.IsRetired),
+		Locked: unlessZero(r.IsLocked),
 	}
 }

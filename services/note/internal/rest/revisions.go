@@ -2,10 +2,8 @@ package rest
 
 import (
 	"context"
-	"strings"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
-	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
@@ -78,7 +76,7 @@ func (a *API) RestoreRevision(ctx context.Context, r noterest.RestoreRevisionReq
 // ListTitles is GET /api/v1/titles.
 func (a *API) ListTitles(ctx context.Context, r noterest.ListTitlesRequestObject) (noterest.ListTitlesResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	ids, err := noteIDs(r.Params.Ids)
+	ids, err := param.NoteIDs(r.Params.Ids)
 	if err != nil {
 		return nil, err
 	}
@@ -89,17 +87,4 @@ func (a *API) ListTitles(ctx context.Context, r noterest.ListTitlesRequestObject
 	return noterest.ListTitles200JSONResponse{Items: each(titles, func(t history.Title) noterest.NoteTitle {
 		return noterest.NoteTitle{Id: string(t.Note), Title: t.Present, Earlier: notNull(t.Earlier)}
 	})}, nil
-}
-
-// noteIDs reads the parameter ids.
-func noteIDs(list string) (ids []note.ID, err error) {
-	const most = 100
-	for id := range strings.SplitSeq(list, ",") {
-		if !param.Canonical(id) || len(ids) == most {
-			invalid := errs.Invalid("invalid-ids", "ids should be up to %d ids of notes, separated by commas.", most)
-			return nil, invalid.WithField("ids")
-		}
-		ids = append(ids, note.ID(id))
-	}
-	return ids, nil
 }

@@ -11,7 +11,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 const (
@@ -27,7 +27,8 @@ const (
 //	GET  /api/v1/notes/{id}           PATCH | DELETE                    POST /api/v1/notes/{id}/restore
 //	PUT | DELETE /api/v1/notes/{id}/pin                                 PUT | DELETE /api/v1/notes/{id}/archive
 //	POST /api/v1/notes/{id}/move      PUT | DELETE …/restricted         GET …/path, …/public, POST …/duplicate
-//	DELETE /api/v1/notes/{id}/draft
+//	DELETE /api/v1/notes/{id}/draft   GET /api/v1/reviews               GET /api/v1/pinned
+//	PUT | DELETE /api/v1/notes/{id}/verification, …/retirement, …/lock
 //	GET  /api/v1/notes/{id}/shares    PUT | DELETE /api/v1/notes/{id}/shares/{userId}
 //	PUT  /api/v1/notes/{id}/owner
 //	GET  /api/v1/notes/{id}/groups    PUT | DELETE /api/v1/notes/{id}/groups/{groupId}

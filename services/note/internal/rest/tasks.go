@@ -66,7 +66,7 @@ func taskJSON(t task.Task) noterest.Task {
 	return noterest.Task{
 		NoteId: string(t.Note), NoteTitle: t.NoteTitle, Heading: t.Heading, Version: t.Version, Line: t.Line,
 		Text: t.Text, Done: t.Done, AssigneeIds: append([]string{}, t.Assignees...),
-		CanEdit: t.CanEdit, Ref: t.Encode(),
+		CanEdit: t.CanEdit, Locked: unlessZero(t.IsLocked), Ref: t.Encode(),
 		Due: unlessZero(t.Due), Cancelled: unlessZero(t.Cancelled),
 		Markdown: unlessZero(t.Markdown), Parent: unlessZero(t.Parent),
 	}

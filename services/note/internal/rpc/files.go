@@ -13,8 +13,8 @@ import (
 	"noteworks.dev/services/internal/bucket"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/storage"
+	"noteworks.dev/services/telemetry"
 )
 
 // Mover moves the contents of all files to where they belong.

@@ -59,21 +59,18 @@ func (l links) ListReaders(ctx context.Context, req *connect.Request[notev1.List
 		}
 		people[i] = note.PersonID(id)
 	}
-	may, err := l.notes.MayShare(ctx, note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId()), people)
+	in, id := note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId())
+	may, present, err := l.notes.MayShare(ctx, in, id, people)
 	if err != nil {
 		return nil, err
 	}
-	readers := &notev1.Readers{Present: len(may) > 0}
-	in, id := note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId())
+	readers := &notev1.Readers{Present: present}
 	if len(may) > 0 && req.Msg.GetWithGranting() {
 		if readers.AboveIds, err = l.notes.GrantingAbove(ctx, in, id); err != nil {
 			return nil, err
 		}
 	}
-	if len(may) == 0 {
-		if readers.Present, err = l.notes.IsPresent(ctx, in, id); err != nil {
-			return nil, err
-		}
+	if !present {
 		if readers.Deleted, err = l.notes.IsDeleted(ctx, in, id); err != nil {
 			return nil, err
 		}
@@ -189,6 +186,10 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 		Title: page.Title, Body: page.Text, UpdatedAt: timestamppb.New(page.UpdatedAt),
 		Above: titleMessages(page.Above), Children: titleMessages(page.Children), Linked: titleMessages(page.Linked),
 		Tree: pageMessages(page.Tree), Previous: titleMessage(page.Previous), Next: titleMessage(page.Next),
+	}
+	shared.Retired = page.Retired
+	if r := page.Replacement; r != nil {
+		shared.Replacement = &notev1.SharedTitle{Id: string(r.ID), Title: r.Title}
 	}
 	isMoved := site.IsMoved(req.Msg.GetSegment(), page.Title, string(page.ID))
 	if format := req.Msg.GetRender(); format != "" && !isMoved {

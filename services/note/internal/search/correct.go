@@ -29,7 +29,7 @@ func (l searcher) correct(hits []hit) (q Query, made []Correction, err error) {
 	for i, w := range q.words {
 		letters := []rune(w.text)
 		isWord := w.isPlain() && len(letters) >= oneMistake && !strings.ContainsFunc(w.text, unicode.IsDigit)
-		isFound := slices.ContainsFunc(hits, func(h hit) bool { return h.postings[i].matches })
+		isFound := slices.ContainsFunc(hits, func(h hit) bool { return h.postings[i].found() })
 		if !isWord || isFound || !q.isOptional(w) || tried == maxCorrections {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/note/internal/note"
 )
 
@@ -88,7 +89,7 @@ type place struct {
 }
 
 func (d *document) add(weight byte, text string) {
-	d.split(Fold(text), func(text string, word bool) { d.put(weight, text, word) })
+	d.split(fold.Text(text), func(text string, word bool) { d.put(weight, text, word) })
 }
 
 // split calls put for each word and each pair of characters, and collects the literals.

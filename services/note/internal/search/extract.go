@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/note/internal/index"
@@ -55,7 +56,7 @@ on conflict (workspace_id, note_id) do update
 func putDocument(tx *gorm.DB, in note.WorkspaceID, n *index.Note) error {
 	document := ParseLanguages(n.Languages).Document(n.Title, n.Tags, frontmatter.AsProse(n.Body), n.Comments...)
 	_, err := postgres.Exec(tx, upsertDocument, postgres.Named{
-		"workspace": in, "note": n.ID, "version": n.Version, "at": n.At, "title": Fold(n.Title), "doc": document,
+		"workspace": in, "note": n.ID, "version": n.Version, "at": n.At, "title": fold.Text(n.Title), "doc": document,
 		"frame": frameOf(n),
 	})
 	return err

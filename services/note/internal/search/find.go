@@ -56,15 +56,22 @@ func (l searcher) find(c collection) ([]hit, sample, error) {
 	}
 	hits, err := l.hitsAmong(ids)
 	s := sample{size: len(ids), hits: hits}
-	if err != nil || c.whole {
-		return hits, s, err
+	if err == nil && !c.whole {
+		hits, err = l.topHits(s)
 	}
-	candidates, err := l.topCandidates(s)
 	if err != nil {
 		return nil, s, err
 	}
-	hits, err = l.readHits(candidates)
+	hits, err = l.addFiles(hits)
 	return hits, s, err
+}
+
+func (l searcher) topHits(s sample) ([]hit, error) {
+	candidates, err := l.topCandidates(s)
+	if err != nil {
+		return nil, err
+	}
+	return l.readHits(candidates)
 }
 
 const selectMatching = `-- SELECT note_search

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"time"
 
 	"noteworks.dev/services/note/internal/postgres"
@@ -27,6 +28,7 @@ type posting struct {
 	matches bool // in any way that the query accepts, also as a part of a word
 	inTitle bool
 	exact   bool // the word itself
+	inFile  bool // one of the note's files has it
 	// tf is the term frequency of the word in all its forms. Parts of other words do not count.
 	tf int
 }
@@ -39,10 +41,17 @@ func idsOf(hits []hit) []string {
 	return ids
 }
 
+func (p posting) found() bool { return p.matches || p.inFile }
+
+// needsFiles reports whether one of the words is only in a file.
+func (h hit) needsFiles() bool {
+	return slices.ContainsFunc(h.postings, func(p posting) bool { return p.inFile && !p.matches })
+}
+
 // missing returns the words that the note lacks.
 func (h hit) missing(q Query) (words []word) {
 	for i, p := range h.postings {
-		if !p.matches {
+		if !p.found() {
 			words = append(words, q.words[i])
 		}
 	}
@@ -70,6 +79,11 @@ where s.doc @@ (select :'any_word'::text::tsquery)`
 
 // readHits reads the documents of notes that the person sees, and returns those with one of the words.
 func (l searcher) readHits(ids []string) ([]hit, error) {
+	return l.readDocuments(ids, l.query.anyWord(), l.query.withOperators(l.query.anyWord()))
+}
+
+// readDocuments returns the notes whose documents match wanted. allowed is the tsquery for hit.allowed.
+func (l searcher) readDocuments(ids []string, wanted, allowed string) ([]hit, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
@@ -81,7 +95,7 @@ func (l searcher) readHits(ids []string) ([]hit, error) {
 	}
 	args := l.Args()
 	args["ids"], args["tests"], args["forms"], args["max_tf"] = ids, tests, forms, maxPlaces
-	args["any_word"], args["with_operators"] = q.anyWord(), q.withOperators(q.anyWord())
+	args["any_word"], args["with_operators"] = wanted, allowed
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (h hit, err error) {
 		var results, counts string // such as "tfttff" and "30" for two words
 		err = s.Scan(&h.id, &h.at, &h.title, &h.length, &h.archived, &h.selected, &h.allowed, &results, &counts)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	chosen "noteworks.dev/services/api/language"
+
+	"noteworks.dev/services/api/fold"
 )
 
 func TestEachLanguageJoinsTheFormsOfAWord(t *testing.T) {
@@ -35,11 +37,11 @@ func TestEachLanguageJoinsTheFormsOfAWord(t *testing.T) {
 		}
 		marks[l.mark] = true
 		for word := range l.stopWords {
-			if word != Fold(word) {
+			if word != fold.Text(word) {
 				t.Errorf("%s: the stop word %s is not folded", code, word)
 			}
 		}
-		for group := range strings.SplitSeq(Fold(forms[code]), ",") {
+		for group := range strings.SplitSeq(fold.Text(forms[code]), ",") {
 			words := strings.Fields(group)
 			for _, other := range words[1:] {
 				if a, b := l.stem(words[0]), l.stem(other); a == "" || a != b {

@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/note/internal/note"
 )
 
@@ -20,6 +21,10 @@ type Match struct {
 	Words []string
 	// Missing are the words of the query that the note lacks.
 	Missing []string
+	// File is set if the excerpt is from a file. Line is then that of its link.
+	File *FileMatch
+
+	lines map[string]int // of the links to the files that were found
 }
 
 // maxCachedStems limits the memory of a reader.
@@ -46,7 +51,7 @@ func (r reader) passage(title, body string, n int) (best Match, excerpt string) 
 		if number++; line.Level > 0 {
 			heading = line.Heading
 		}
-		if found, score := r.wordsIn(Fold(unescaped(line))); score > most {
+		if found, score := r.wordsIn(fold.Text(unescaped(line))); score > most {
 			most, from, chosen, best = score, line.Offset, line.Text, Match{Line: number, Heading: strings.Clone(heading), Words: found}
 		}
 	}
@@ -56,12 +61,12 @@ func (r reader) passage(title, body string, n int) (best Match, excerpt string) 
 	}
 	shown := body[from:end]
 	if words := webLink.ReplaceAllString(chosen, "$1"); r.best && words != chosen {
-		if found, _ := r.wordsIn(Fold(words)); len(found) > 0 { // otherwise the address is what was found
+		if found, _ := r.wordsIn(fold.Text(words)); len(found) > 0 { // otherwise the address is what was found
 			shown = words + shown[len(chosen):]
 		}
 	}
 	excerpt = around(shown, append([]string{r.text}, best.Words...), n)
-	titled, _ := r.wordsIn(Fold(title))
+	titled, _ := r.wordsIn(fold.Text(title))
 	best.Words = slices.Compact(slices.Sorted(slices.Values(append(best.Words, titled...))))
 	return best, excerpt
 }
@@ -140,7 +145,7 @@ func position(text []rune, words []string) int {
 	var folded strings.Builder
 	folded.Grow(len(text))
 	for _, r := range text {
-		writeFolded(&folded, r)
+		fold.WriteRune(&folded, r)
 	}
 	for _, word := range words {
 		if at := strings.Index(folded.String(), word); word != "" && at >= 0 {
@@ -154,7 +159,7 @@ func position(text []rune, words []string) int {
 func origin(text []rune, at int) int {
 	var folded strings.Builder
 	for i, r := range text {
-		if writeFolded(&folded, r); folded.Len() > at {
+		if fold.WriteRune(&folded, r); folded.Len() > at {
 			return i
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/note/internal/index"
 )
@@ -42,7 +43,7 @@ func phraseTexts(title string, tags []string, body string, comments []string) []
 		texts = append(texts, visibleText(comment))
 	}
 	for i, text := range texts {
-		texts[i] = Fold(text)
+		texts[i] = fold.Text(text)
 	}
 	return texts
 }
@@ -63,6 +64,12 @@ func (q Query) withOperators(terms string) string {
 			all = append(all, "(!"+hasBigrams+" | "+strings.Join(pairs, " & ")+")")
 		}
 	}
+	return q.withoutExcluded(strings.Join(all, " & "))
+}
+
+// withoutExcluded narrows a tsquery without an "or" at its top to the documents that have no excluded word.
+func (q Query) withoutExcluded(terms string) string {
+	all := []string{terms}
 	for _, w := range q.excluded {
 		all = append(all, "!"+w.anyForm())
 	}
@@ -115,8 +122,15 @@ func (l searcher) matchPhrases(ids []string) error {
 	if len(unread) == 0 {
 		return nil
 	}
+	ofFiles := map[string][]string{}
+	err := l.eachPart(unread, func(id string, _ FileMatch, text string) {
+		ofFiles[id] = append(ofFiles[id], fold.Text(text))
+	})
+	if err != nil {
+		return err
+	}
 	return index.Each(l.tx, unread, func(n *index.Note) {
 		texts := phraseTexts(n.Title, n.Tags, frontmatter.AsProse(n.Body), n.Comments)
-		l.phraseMatches[string(n.ID)] = l.query.hasPhrases(texts)
+		l.phraseMatches[string(n.ID)] = l.query.hasPhrases(append(texts, ofFiles[string(n.ID)]...))
 	})
 }

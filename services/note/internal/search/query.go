@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"noteworks.dev/services/api/fold"
 )
 
 const (
@@ -46,7 +48,7 @@ type word struct {
 // Parse reads what somebody typed. A note must contain all of it. The last word may be incomplete,
 // and so may the others.
 func (ls Languages) Parse(text string) Query {
-	folded := Fold(text)
+	folded := fold.Text(text)
 	words := ls.wordsOf(folded)
 	return Query{languages: ls, text: folded, words: words[:min(len(words), maxTerms)]}
 }
@@ -56,7 +58,7 @@ var operators = regexp.MustCompile(`(?:^| )(?:(-?)"([^"]+)"|-(\pL\S*))`)
 
 // ParseBest reads a question, or words of which a note should have as many as possible.
 func (ls Languages) ParseBest(text string) Query {
-	q := Query{languages: ls, text: Fold(text), best: true}
+	q := Query{languages: ls, text: fold.Text(text), best: true}
 	rest := operators.ReplaceAllStringFunc(q.text, func(found string) string {
 		switch parts := operators.FindStringSubmatch(found); {
 		case parts[3] != "" && len(ls.wordsOf(parts[3])) == 1:

@@ -17,6 +17,8 @@ const (
 	titleBonus = 0.9
 	// Compared with the word itself, another form of it counts so much, and a part of a word so much.
 	otherForm, partOfWord = 0.9, 0.5
+	// inFile is the factor of a word that only a file has.
+	inFile = 0.3
 	// recency is the most that a new note gains. It halves every halfLife.
 	recency, halfLife = 0.03, 90 * 24 * time.Hour
 	// archivedWeight is what remains of the score of a note that the person has archived.
@@ -26,6 +28,7 @@ const (
 // A hit of a higher tier comes first, whatever its score.
 const (
 	tierSomeWords = iota
+	tierInFiles
 	tierAllWords
 	tierInTitle
 	tierTitlePrefix
@@ -87,8 +90,11 @@ func (w word) weight(idf float64) float64 { return float64(1+w.repeats) * idf }
 
 // score returns BM25's factor for the term frequency. relativeLength is 1 for a note of the mean length.
 func (p posting) score(relativeLength float64) float64 {
-	if !p.matches {
+	if !p.found() {
 		return 0
+	}
+	if !p.matches {
+		return inFile
 	}
 	tf := float64(max(p.tf, 1))
 	score := tf * (bm25K1 + 1) / (tf + bm25K1*(1-bm25B+bm25B*relativeLength))
@@ -111,6 +117,8 @@ func (q Query) tierOf(h hit) int {
 	switch {
 	case lacksWords && !q.question:
 		return tierSomeWords
+	case h.needsFiles() && !q.question:
+		return tierInFiles
 	case lacksWords || h.archived:
 		return tierAllWords
 	case strings.HasPrefix(h.title, q.text):

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/frontmatter"
+	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/listing"
@@ -37,6 +38,7 @@ type Page struct {
 
 // List returns a page of the selected notes that the actor sees. With words, the best come first.
 func (s Notes) List(ctx context.Context, actor note.Actor, selection listing.Selection) (Page, error) {
+	selection.Now = s.DB.Now()
 	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (page Page, err error) {
 		l, err := listing.New(tx, actor, selection)
 		if err != nil {
@@ -61,6 +63,8 @@ type searcher struct {
 	query Query
 	// phraseMatches caches, by id, whether a note's text meets the phrases of the query.
 	phraseMatches map[string]bool
+	// files has, by id, the notes with a word of the query in a file.
+	files map[string]inFiles
 }
 
 // search returns a page of the hits of the query.
@@ -69,7 +73,7 @@ func (l searcher) search() (page Page, err error) {
 	if err != nil || l.query.Empty() { // spaces only
 		return page, err
 	}
-	l.phraseMatches = map[string]bool{}
+	l.phraseMatches, l.files = map[string]bool{}, map[string]inFiles{}
 	// Before the documents are read, so that a result without the flag has the notes that waited.
 	if page.IndexBehind, err = index.IsBehind(l.tx); err != nil {
 		return page, err
@@ -97,9 +101,30 @@ func (l searcher) search() (page Page, err error) {
 			return page, err
 		}
 	}
+	if err := l.retiredLast(hits); err != nil {
+		return page, err
+	}
 	page.Matches = map[note.ID]*Match{}
 	page.Page, err = l.pageOf(hits, idf, page.Matches)
 	return page, err
+}
+
+// retiredLast moves the retired notes behind all others, and keeps the order of each kind.
+func (l searcher) retiredLast(ranked []hit) error {
+	retired, err := access.Retired(l.tx, idsOf(ranked))
+	if len(retired) == 0 {
+		return err
+	}
+	var current, last []hit
+	for _, h := range ranked {
+		if retired[h.id] {
+			last = append(last, h)
+		} else {
+			current = append(current, h)
+		}
+	}
+	copy(ranked, append(current, last...))
+	return err
 }
 
 func (l searcher) parse() (Query, error) {
@@ -137,13 +162,18 @@ func (l searcher) pageOf(
 		page.Next = &note.Position{ID: last, Rank: float32(indexOf(ranked, last))}
 	}
 	r := reader{Query: l.query, idf: idf, stems: map[string]stems{}}
+	var byFiles []string
 	page.Items, err = l.Read(ids, note.MaxBody, func(i *listing.Item) {
+		h := ranked[indexOf(ranked, string(i.ID))]
 		var match Match
 		match, i.Excerpt = r.passage(i.Title, frontmatter.AsProse(i.Body), note.ExcerptLength)
 		if match.Line == 0 && frontmatter.Cut(i.Body) != i.Body {
 			i.Excerpt = note.Excerpt(i.Body)
 		}
-		for _, w := range ranked[indexOf(ranked, string(i.ID))].missing(l.query) {
+		if h.needsFiles() || l.files[h.id].ids != nil && !l.showsPhrases(i) {
+			byFiles, match.lines = append(byFiles, h.id), linesOf(l.files[h.id].ids, i.Body)
+		}
+		for _, w := range h.missing(l.query) {
 			match.Missing = append(match.Missing, w.text)
 		}
 		matches[i.ID] = &match
@@ -151,10 +181,18 @@ func (l searcher) pageOf(
 	if err != nil {
 		return page, err
 	}
+	if err := l.quoteFiles(r, byFiles, page.Items, matches); err != nil {
+		return page, err
+	}
 	if err := l.quoteComments(r, page.Items, matches); err != nil {
 		return page, err
 	}
 	return page, l.AddPaths(page.Items)
+}
+
+// showsPhrases reports whether the title and the text of a note have the phrases of the query.
+func (l searcher) showsPhrases(i *listing.Item) bool {
+	return !l.query.needsTexts() || l.query.hasPhrases(phraseTexts(i.Title, i.Tags, frontmatter.AsProse(i.Body), nil))
 }
 
 // quoteComments takes the excerpt from the comments of the hits whose title and text have none of the words.

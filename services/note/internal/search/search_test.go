@@ -7,35 +7,19 @@ import (
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	"noteworks.dev/services/api/fold"
 )
 
-func TestFold(t *testing.T) {
+func TestASiteFindsAWordBehindItsArticle(t *testing.T) {
 	t.Parallel()
-	for in, want := range map[string]string{
-		"":                    "",
-		"  Plan \t B\n":       "plan b",
-		"Crème Brûlée":        "creme brulee",
-		"cre\u0300me":         "creme",
-		"ÅNGSTRÖM":            "angstrom",
-		"ＦＵＬＬ　width":          "full width",
-		"ﬁne":                 "fine",
-		"季度计划":                "季度计划",
-		"がぎ":                  "がぎ",
-		"한국어":                 "한국어",
-		"Ёлка":                "елка",
-		"ЖУК":                 "жук",
-		"½ ℃":                 "1⁄2 °c",
-		"naïve — C++ & Go!":   "naive - c++ & go!",
-		"Straße ſein":         "strasse sein",
-		"Łódź, Ærøskøbing":    "lodz, aeroskobing",
-		"ΟΔΟΣ οδός":           "οδοσ οδοσ",
-		"الْكِتَابُ كـتاب أب": "الكتاب كتاب اب",
-		"“don’t”":             `"don't"`,
-		"👩🏽\u200d💻❤\ufe0f":    "👩💻❤",
-		"a\u00adb c\x00d":     "ab c d",
+	for _, c := range [][2]string{
+		{"كتاب", "الْكِتَاب"}, {"كتاب", "وبالكتاب"}, {"كتاب", "للكتاب"}, {"الكتاب", "والكتاب"}, {"ספר", "והספר"},
 	} {
-		if got := Fold(in); got != want {
-			t.Errorf("Fold(%q) = %q, want %q", in, got, want)
+		query, text := ParseSimple(c[0]), c[1]
+		score, _ := query.Match("", text)
+		if score == 0 || !query.IsIn(text) || !strings.Contains(SimpleDocument("", text), quoted(c[0])) {
+			t.Errorf("%q does not find %q", c[0], text)
 		}
 	}
 }
@@ -118,7 +102,7 @@ func TestADocumentHasTheBigramsOfEachOfItsPhrases(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		body := rapid.StringMatching("([a-cé计划 \n*.\\[-]|\\]\\(/x\\)|&amp;){0,40} end").Draw(t, "body")
-		words := strings.Fields(spaced(Fold(visibleText(body))))
+		words := strings.Fields(spaced(fold.Text(visibleText(body))))
 		phrase := strings.Join(words[rapid.IntRange(0, len(words)-1).Draw(t, "from"):], " ")
 		document := ParseLanguages("").Document("", nil, body)
 		for _, term := range append(slices.Collect(bigrams(phrase)), hasBigrams) {

@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"noteworks.dev/services/api/fold"
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/note"
 )
@@ -25,7 +26,7 @@ const maxHumps, maxEnd = 10_000, 40
 func simpleWords(text string) string {
 	var b strings.Builder
 	last := ' '
-	for _, r := range Fold(text) {
+	for _, r := range fold.Text(text) {
 		changesKind := unicode.IsDigit(r) && unicode.IsLetter(last) || unicode.IsLetter(r) && unicode.IsDigit(last)
 		if changesKind || r == longVowel || last == longVowel || unicode.Is(unicode.Hangul, r) {
 			b.WriteByte(' ')
@@ -38,7 +39,12 @@ func simpleWords(text string) string {
 
 var hump = regexp.MustCompile(`\p{Ll}\p{Lu}`)
 
-// searchedWords adds to simpleWords the ends of words in camel case: UserName and Name for getUserName.
+// article finds an Arabic or Hebrew word that has the article, behind up to two conjunctions and prepositions of
+// one letter. The groups are the word with its article and without it.
+var article = regexp.MustCompile(` [\p{Arabic}\p{Hebrew}]{0,2}?((?:\x{627}\x{644}|\x{644}{2}|\x{5d4})(\S{2,}))`)
+
+// searchedWords adds to simpleWords the ends of words in camel case, such as UserName and Name for getUserName, and
+// the words behind an article.
 func searchedWords(text string) string {
 	var ends strings.Builder
 	for _, at := range hump.FindAllStringIndex(text, maxHumps) {
@@ -49,7 +55,12 @@ func searchedWords(text string) string {
 		}
 		ends.WriteString(" " + end)
 	}
-	return simpleWords(text + ends.String())
+	words := simpleWords(text + ends.String())
+	ends.Reset()
+	for _, found := range article.FindAllStringSubmatch(words, -1) {
+		ends.WriteString(found[1] + " " + found[2] + " ")
+	}
+	return words + ends.String()
 }
 
 // ParseSimple reads what somebody typed. Signs only separate words.

@@ -12,10 +12,10 @@ import (
 	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/telemetry"
 )
 
 // KeepObjects is how long an unused object is kept, for backups that began before.

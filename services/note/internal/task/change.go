@@ -40,7 +40,7 @@ func (s Tasks) Change(ctx context.Context, actor note.Actor, id note.ID, ref Ref
 			return nil, errChanged()
 		}
 		box = now.Paragraph.From
-		change, err := c.edit(n.Body, now)
+		change, err := c.edit(n.Body, was, now)
 		if err != nil || change.Empty() {
 			return nil, err
 		}
@@ -68,8 +68,9 @@ func (c Change) fits(was, now markdown.Task) bool {
 	return sameDate && now.Words == was.Words && slices.Equal(now.People, was.People)
 }
 
-// edit replaces as little as it can, so that what others type in the line stays.
-func (c Change) edit(text string, t markdown.Task) (edit.Change, error) {
+// edit replaces as little as it can, so that what others type in the line stays. A task that returns to its
+// listed state gets its listed box again, such as "[/]".
+func (c Change) edit(text string, listed, t markdown.Task) (edit.Change, error) {
 	length := edit.Length(text)
 	tick, date := edit.Replace(length, 0, 0, ""), edit.Replace(length, 0, 0, "")
 	replace := func(at markdown.Span, by string) edit.Change {
@@ -77,6 +78,9 @@ func (c Change) edit(text string, t markdown.Task) (edit.Change, error) {
 	}
 	if c.Done != nil && *c.Done != t.Done {
 		mark := map[bool]string{true: "x", false: " "}[*c.Done]
+		if *c.Done == listed.Done {
+			mark = string(listed.Mark)
+		}
 		tick = replace(markdown.Span{From: t.Paragraph.From + 1, To: t.Paragraph.From + 2}, mark)
 	}
 	switch {

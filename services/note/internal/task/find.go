@@ -59,7 +59,7 @@ func (l lister) days() postgres.Named {
 
 // "due > '-infinity'" is the condition of the index tasks_by_date.
 const allByDate = `-- SELECT tasks
-select t.* from (
+select t.*, ` + isLocked + ` from (
 	select * from (select due, note_id, line from tasks
 		where own(workspace_id) and done = :'done' and due > '-infinity'
 			and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
@@ -75,7 +75,7 @@ select true from tasks where own(workspace_id) and done = :'done' and due > '-in
 order by due, note_id, line limit 1 offset :'probe'`
 
 const allByNotes = `-- SELECT tasks
-select t.* from (
+select t.*, ` + isLocked + ` from (
 	select * from (select due, note_id, line from notes_with_tasks(:'person', :'selection') n,
 		lateral (select * from tasks where own(workspace_id) and note_id = n.id offset 0) t
 		where done = :'done'
@@ -86,7 +86,7 @@ select t.* from (
 ) c, task_at(c.note_id, c.line, :'person') t order by c.due, c.note_id, c.line`
 
 const assignedByDate = `-- SELECT tasks
-select t.* from (
+select t.*, ` + isLocked + ` from (
 	select * from (select due, note_id, line from task_assignees
 		where own(workspace_id) and person_id = :'assignee' and done = :'done'
 			and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
@@ -102,7 +102,7 @@ select true from task_assignees where own(workspace_id) and person_id = :'assign
 order by due, note_id, line limit 1 offset :'probe'`
 
 const assignedByNotes = `-- SELECT tasks
-select t.* from (
+select t.*, ` + isLocked + ` from (
 	select * from (select due, note_id, line from notes_with_tasks(:'person', :'selection') n,
 		lateral (select * from task_assignees where own(workspace_id) and note_id = n.id offset 0) t
 		where person_id = :'assignee' and done = :'done'

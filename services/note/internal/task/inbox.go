@@ -75,7 +75,7 @@ func (s Tasks) readWanted(ctx context.Context, actor note.Actor, of []notificati
 }
 
 const selectWanted = `-- SELECT tasks
-select t.* from (
+select t.*, ` + isLocked + ` from (
 	select * from (select distinct a.due, a.note_id, a.line
 		from json_to_recordset(:'wanted'::text::json) w (note uuid, line int, due date), lateral (
 			select * from (select * from task_assignees where own(workspace_id) and note_id = w.note offset 0) a

@@ -93,12 +93,14 @@ func (l lister) args(assignee note.PersonID) postgres.Named {
 	return args
 }
 
-// read runs a statement that returns the columns of the SQL function task_at.
+const isLocked = `(select locked from places where own(workspace_id) and note_id = c.note_id)`
+
+// read runs a statement that returns the columns of the SQL function task_at, and isLocked.
 func (l lister) read(statement string, args postgres.Named) ([]Task, error) {
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (t Task, err error) {
 		var role note.Role
 		err = s.Scan(&t.Note, &t.NoteTitle, &t.Latest, &t.Version, &t.Line, &t.Checksum, &t.Heading, &t.Text, &t.Done,
-			&t.Cancelled, &t.Markdown, &t.Parent, &t.Due, &role, (*postgres.Texts)(&t.Assignees))
+			&t.Cancelled, &t.Markdown, &t.Parent, &t.Due, &role, (*postgres.Texts)(&t.Assignees), &t.IsLocked)
 		t.CanEdit = role >= note.RoleEditor && l.actor.Restrictions.Permit(note.ToEdit) == nil
 		return t, err
 	}, statement, args)

@@ -41,7 +41,7 @@ type Task struct {
 	Done, Cancelled       bool
 	Due                   string // YYYY-MM-DD, or empty
 	Assignees             []string
-	CanEdit               bool
+	CanEdit, IsLocked     bool
 }
 
 // Ref names a line in a version of a note.

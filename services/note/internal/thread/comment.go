@@ -93,7 +93,8 @@ func (t *Thread) comment(id CommentID) *Comment {
 	return nil
 }
 
-// reply adds a comment and reopens the thread. It returns false if the viewer has added it before.
+// reply adds a comment. It reopens a discussion, but the decision on a suggestion stands.
+// It returns false if the viewer has added it before.
 func (t *Thread) reply(a *note.Access, c Comment) (bool, error) {
 	if had := t.comment(c.ID); had != nil {
 		return false, had.repeats(a)
@@ -104,7 +105,9 @@ func (t *Thread) reply(a *note.Access, c Comment) (bool, error) {
 	subject := t.nextSubject(a.Body)
 	t.Comments = append(t.Comments, c)
 	t.setSubject(subject)
-	t.ResolvedAt, t.ResolvedBy = time.Time{}, ""
+	if t.Suggestion == nil {
+		t.ResolvedAt, t.ResolvedBy = time.Time{}, ""
+	}
 	return true, nil
 }
 

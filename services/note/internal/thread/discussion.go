@@ -135,7 +135,8 @@ func startOne(tx *gorm.DB, in note.WorkspaceID, n *note.Access, t *Thread) (noth
 	return save(tx, in, n, nil, t)
 }
 
-// Reply adds a comment to a thread, and reopens it. A second call with the same id changes nothing.
+// Reply adds a comment to a thread, and reopens it unless it is a suggestion.
+// A second call with the same id changes nothing.
 func (s Threads) Reply(
 	ctx context.Context, actor note.Actor, id note.ID, thread ID, comment CommentID, text Text,
 ) (Thread, error) {

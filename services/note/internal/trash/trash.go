@@ -11,7 +11,6 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/file"
@@ -22,6 +21,7 @@ import (
 	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/usage"
+	"noteworks.dev/services/telemetry"
 )
 
 // Trash has the use cases. Their base may be nil.
@@ -126,6 +126,8 @@ with r as (`+history.KeepRevision+`
 ), e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
 	select n.workspace_id, n.id, $3, '[]', $4 from notes n where own(n.workspace_id) and n.id = $1
+), v as ( -- the text stays the same
+	update verifications set version = $3 where own(workspace_id) and note_id = $1 and version = $3 - 1
 )
 update notes set trashed_at = $2, trashed_by = $7, version = $3, updated_at = $4, updated_by = $5, typing_since = null,
 	kept_until = null, trace_id = nullif($6, '')::uuid where own(workspace_id) and id = $1`,
@@ -223,6 +225,6 @@ func OfNotes() []string {
 	return append(task.Tables(),
 		"note_marks", "note_revisions", "note_edits", "note_edit_keys", "note_tags", "access_requests", "note_threads",
 		"notifications", "notification_levels", "note_search", "note_mentions", "note_properties", "follows",
-		"published_words",
+		"published_words", "verifications",
 	)
 }

@@ -115,7 +115,7 @@ func (t Trees) anyWorks(ctx context.Context, in note.WorkspaceID, links []Link) 
 		publishers[l.Note] = append(publishers[l.Note], l.Creator)
 	}
 	for id, people := range publishers {
-		may, err := access.Notes{DB: t.DB}.MayShare(ctx, in, id, people)
+		may, _, err := access.Notes{DB: t.DB}.MayShare(ctx, in, id, people)
 		if err != nil || slices.ContainsFunc(people, func(p note.PersonID) bool { return may[p] }) {
 			return err == nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -47,6 +48,8 @@ func (l *locked) edited(happened change.Changed, trace string) edited {
 	e.step = since.IsZero() || happened.Cleared || l.before.by != l.UpdatedBy && now.Sub(since) >= minTyping
 	e.counts = countsOf(happened.Edits)
 	e.step = e.step || l.counts.plus(e.counts).needRevision()
+	// A drawing is saved as another file in the place of the last one.
+	e.step = e.step || e.counts.deleted > 0 && e.counts.inserted > 0 && file.IsReplaced(l.before.body, l.Body)
 	// history.Text applies edits to the last revision. Those before a long pause may be deleted.
 	e.step = e.step || now.Sub(l.before.at) >= history.KeepEdits
 	e.timed = !e.step && (now.Sub(l.before.at) >= typingPause || now.Sub(since) >= maxTyping)

@@ -3,6 +3,7 @@ package typing
 import (
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"strings"
 
@@ -27,8 +28,8 @@ type Copy struct {
 
 // Duplicate copies a note with its files, but without shares, comments and history. The copy follows the note if
 // the actor is an editor of the parent, and otherwise is their own at the top. Copies of restricted notes are
-// restricted, those of drafts are drafts, and links between the notes lead to the copies. An id that is taken counts
-// as in Create.
+// restricted, those of drafts are drafts, and links between the notes lead to the copies. Retired notes below the
+// first stay retired. An id that is taken counts as in Create.
 func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how Copy) (note.Access, error) {
 	if _, err := (note.Edit{Title: how.Title}).Clean(); err != nil {
 		return note.Access{}, err
@@ -82,12 +83,34 @@ func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, i
 	// A copy at the top has left the drafts above its original.
 	first.at.Draft = paths[0][0].Draft || first.above == nil && paths[0].HasDraft()
 	p := &plan{workspace: first.actor.Workspace, cause: ctx}
-	got, err := p.addCopies(*first, originals)
+	ids, err := idsOfCopies(first.note.ID, originals)
 	if err != nil {
 		return nil, err
 	}
-	got.HasChildren = len(originals) > 1
-	return got, p.commit(tx, q.db)
+	got, err := p.addCopies(*first, originals, ids)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.commit(tx, q.db); err != nil {
+		return nil, err
+	}
+	if got.HasChildren = len(originals) > 1; !got.HasChildren {
+		return got, nil
+	}
+	return got, copyRetirements(tx, id, ids)
+}
+
+// copyRetirements retires the copies of the retired notes, except that of top.
+func copyRetirements(tx *gorm.DB, top note.ID, copies map[note.ID]note.ID) error {
+	pairs, err := json.Marshal(copies)
+	if err != nil {
+		return err
+	}
+	_, err = postgres.Exec(tx, `update places copied set retired_at = o.retired_at, retired_by = o.retired_by,
+	replacement_id = coalesce(($1::jsonb ->> o.replacement_id::text)::uuid, o.replacement_id)
+from places o where own(o.workspace_id) and o.retired_at is not null and o.note_id <> $2
+	and own(copied.workspace_id) and copied.note_id = ($1::jsonb ->> o.note_id::text)::uuid`, string(pairs), top)
+	return err
 }
 
 // beside places a new note after the first one of a path, if the actor may.
@@ -158,15 +181,20 @@ func linkToCopies(body string, copies map[note.ID]note.ID) string {
 	})
 }
 
-// addCopies adds a note like first for each original, and returns the first one.
-func (p *plan) addCopies(first creation, originals []original) (*locked, error) {
-	ids := map[note.ID]note.ID{originals[0].ID: first.note.ID}
+// idsOfCopies returns the id of each original's copy.
+func idsOfCopies(first note.ID, originals []original) (map[note.ID]note.ID, error) {
+	ids := map[note.ID]note.ID{originals[0].ID: first}
 	for _, o := range originals[1:] {
 		var err error
 		if ids[o.ID], err = newID(); err != nil {
 			return nil, err
 		}
 	}
+	return ids, nil
+}
+
+// addCopies adds a note like first for each original, and returns the first one.
+func (p *plan) addCopies(first creation, originals []original, ids map[note.ID]note.ID) (*locked, error) {
 	copies := map[note.ID]*locked{}
 	for i, o := range originals {
 		c := first

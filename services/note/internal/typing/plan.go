@@ -10,7 +10,6 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/file"
@@ -18,6 +17,7 @@ import (
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/usage"
+	"noteworks.dev/services/telemetry"
 )
 
 // plan is what a transaction is going to write in one workspace. It only grows, so a copy of it is a

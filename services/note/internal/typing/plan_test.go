@@ -12,7 +12,6 @@ import (
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/note/internal/index"
@@ -23,6 +22,7 @@ import (
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/typing"
+	"noteworks.dev/services/telemetry"
 )
 
 // counted is a workspace with Ann's note, in which the rows that PostgreSQL reads are counted.

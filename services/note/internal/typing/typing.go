@@ -7,6 +7,10 @@
 //   - Roles and audience are read after the note is locked, so who has lost it changes nothing and
 //     hears nothing.
 //   - A locked note does not block others.
+//
+// A PATCH of the whole text or the title has another queue than keystrokes, and so has typing in a large note. Edits
+// that share a version share its event, which continues the trace of one of them, a recorded one if possible. While a
+// note keeps changing, each replica marks it for the indexer every 3 s.
 package typing
 
 import (

@@ -22,9 +22,9 @@ import (
 
 	"noteworks.dev/services/internal/outbound"
 	"noteworks.dev/services/internal/retry"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/cause"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/telemetry"
 )
 
 // outcome is how an attempt ended. It has nothing else of the answer, which may be that of an internal server.

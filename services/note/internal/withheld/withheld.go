@@ -1,5 +1,8 @@
 // Package withheld tells whether an edit would show visitors what public links have left out of a text so far: its
 // properties, a section that looks like them, or the settings of a view.
+//
+// Package typing refuses such an edit, and tree.UnlessPublic repeats it if no link shows the note. A saved edit
+// records where it changed such text, because the server has no earlier texts to check a concurrent edit against.
 package withheld
 
 import "noteworks.dev/services/internal/errs"

@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/postgres"
 )
 

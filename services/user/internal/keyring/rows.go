@@ -9,7 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 )
 
 type keyRow struct {

@@ -48,7 +48,9 @@ type Note struct {
 	Rendered    *string // in the format of the Key
 	Language    string  // with Rendered
 	UpdatedAt   time.Time
-	Threads     []Thread    // if the link allows to comment
+	Threads     []Thread // if the link allows to comment
+	Retired     bool
+	Replacement Title       // of a retired note, if the link shows it
 	Navigation  *Navigation // if it shows the notes below
 }
 

@@ -6,6 +6,8 @@
 //     document is fetched only for a person who is signed in.
 //   - The browser goes to an app's address only after the person has seen it and answered. So a faulty request is
 //     shown on the page, and not redirected.
+//   - A redirect address is https, the scheme of an app, or http on the loopback interface at any port.
+//   - Pages of any site can read the metadata, register, get tokens, and open the consent page in a pop-up.
 //
 // zitadel/oidc matches redirect addresses, checks PKCE, and writes answers and errors. Its own router is not
 // used: that demands a scope, redirects errors unasked, and writes to the process's global log.

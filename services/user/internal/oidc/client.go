@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/identity"
 )
 

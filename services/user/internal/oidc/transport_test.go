@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/oidc"
 )

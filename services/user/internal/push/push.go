@@ -50,7 +50,7 @@ func (Notification) Queue() string { return "push" }
 // Content is what a notification is about.
 type Content struct {
 	// Kind is as in the note service's API, or one that says more: "due" for a reminder of tasks, "task" for an
-	// assigned one, "accepted" or "rejected" for a suggestion, and "changes" for a follower.
+	// assigned one, "accepted" or "rejected" for a suggestion, "review", and "changes" for a follower.
 	Kind string
 	By   string // a person's name; it may be empty
 	// Quote is the note's title and the words that it is about. It is empty unless the workspace allows

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/rest/call"
 )

@@ -11,7 +11,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/rest/call"
 )

@@ -6,7 +6,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"

@@ -5,7 +5,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/commonrest"
 	"noteworks.dev/services/api/gen/rest/userrest"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/rest/call"
 )
@@ -148,6 +148,8 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 	}
 	answer := userrest.OpenLink200JSONResponse{Role: userrest.LinkRole(role), Title: read.Title, Body: read.Body, UpdatedAt: read.UpdatedAt.UTC()}
 	answer.Id, answer.Rendered, answer.Language = &read.ID, read.Rendered, call.UnlessZero(read.Language)
+	answer.Retired = call.UnlessZero(read.Retired)
+	answer.Replacement = call.UnlessZero(commonrest.NoteRef{Id: read.Replacement.ID, Title: read.Replacement.Title})
 	if pass != "" {
 		answer.Pass = &pass
 	}

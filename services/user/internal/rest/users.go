@@ -8,7 +8,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/rest/call"

@@ -85,6 +85,9 @@ func (a *API) GetWorkspace(ctx context.Context, _ userrest.GetWorkspaceRequestOb
 	answer.SendsMail, answer.SendsPush = &a.SendsMail, new(a.Devices.Enabled())
 	answer.PasswordSignIn = &methods.Password
 	answer.Host, answer.PublicUrl = call.UnlessZero(found.Host), call.UnlessZero(a.PublicURL)
+	if a.CertificateEnd != nil {
+		answer.CertificateExpiresAt = a.CertificateEnd()
+	}
 	if methods.Provider != nil {
 		name := methods.Provider.DisplayName()
 		answer.IdentityProvider = &name

@@ -4,11 +4,9 @@ import (
 	"context"
 	"io"
 
-	"connectrpc.com/connect"
-
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -26,16 +24,13 @@ func NewArchive(people transfer.Store, cfg rpc.Config, tel *telemetry.Telemetry)
 			return err
 		}
 		_, note, err := notes.Describe(ctx, string(of.Slug), string(of.ID))
-		source := transfer.Source(string(of.Slug), user, note)
-		if connect.CodeOf(err) == connect.CodePermissionDenied { // by a note service of 0.7.0
-			source.NotArchived = nil
-		} else if err != nil {
+		if err != nil {
 			return err
 		}
 		from := transfer.Parts{
 			Workspace: string(of.ID), Describe: describe, DumpUser: people.Dump, DumpNote: notes.DumpTo,
 		}
-		_, err = transfer.Join(ctx, from, source, to)
+		_, err = transfer.Join(ctx, from, transfer.Source(string(of.Slug), user, note), to)
 		return err
 	}
 }

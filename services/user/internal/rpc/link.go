@@ -15,7 +15,7 @@ import (
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/push"
@@ -126,6 +126,7 @@ func (n *Notes) Read(ctx context.Context, by link.Link, as link.Rendering) (link
 	}
 	read := link.Note{Title: res.Msg.GetTitle(), Body: res.Msg.GetBody(), UpdatedAt: res.Msg.GetUpdatedAt().AsTime()}
 	read.ID, read.Rendered, read.Language = string(by.Page), res.Msg.Rendered, res.Msg.GetLanguage()
+	read.Retired, read.Replacement = res.Msg.GetRetired(), title(res.Msg.GetReplacement())
 	for _, t := range res.Msg.GetThreads() {
 		read.Threads = append(read.Threads, thread(t))
 	}

@@ -11,7 +11,7 @@ import (
 	"noteworks.dev/services/api/gen/admin/v1/adminv1connect"
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/factor"

@@ -18,7 +18,7 @@ import (
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/link"

@@ -10,7 +10,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"

@@ -20,18 +20,24 @@ const sendWithin, tryWithin = 15 * time.Second, 6 * time.Second
 
 // Config contains the settings for e-mail. Without Host, none is sent.
 type Config struct {
-	Host     string        `env:"SMTP_HOST" should:"the name of an SMTP server"`
-	Port     int           `env:"SMTP_PORT" envDefault:"587" should:"a port, such as 587"`
+	// The mail server for invitations, forgotten passwords and unread notifications; without it, no e-mail is
+	// sent. Mail is in its recipient's [language](../use/account.md#language). Single binary: yes.
+	Host string `env:"SMTP_HOST" should:"the name of an SMTP server"`
+	Port int    `env:"SMTP_PORT" envDefault:"587" should:"a port, such as 587"`
+	// The credentials for the mail server: both or neither. Single binary: yes.
 	User     string        `env:"SMTP_USER"`
 	Password config.Secret `env:"SMTP_PASSWORD"`
-	// From is the sender's address.
+	// The sender's address. Default: required with `SMTP_HOST`. Single binary: yes.
 	From string `env:"SMTP_FROM" should:"an e-mail address such as noteworks@example.org"`
-	// TLS is starttls, implicit or none.
+	// `starttls`, `implicit` (usually port 465), or `none` without a user. See [mail
+	// servers](../administer/providers.md#mail). Single binary: yes.
 	TLS string `env:"SMTP_TLS" envDefault:"starttls" should:"starttls, implicit or none"`
-	// With TokenURL, User signs in by OAuth, and Password is the client's secret.
+	// Sign in by OAuth (XOAUTH2, with client credentials); `SMTP_PASSWORD` is then the client's secret. Single
+	// binary: yes.
 	TokenURL string `env:"SMTP_OAUTH_TOKEN_URL"`
 	ClientID string `env:"SMTP_OAUTH_CLIENT_ID"`
-	Scope    string `env:"SMTP_OAUTH_SCOPE" envDefault:"https://outlook.office365.com/.default"`
+	// The scope of that token. Single binary: yes.
+	Scope string `env:"SMTP_OAUTH_SCOPE" envDefault:"https://outlook.office365.com/.default"`
 }
 
 // Validate implements config.Load's check.

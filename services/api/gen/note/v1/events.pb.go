@@ -1599,6 +1599,59 @@ func (x *ThreadDeleted) GetThreadId() string {
 	return ""
 }
 
+// The note's verification, lock or retirement has changed; load it again. Audience: everyone who can see the note.
+type NoteStatusChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	ActorId       string                 `protobuf:"bytes,2,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NoteStatusChanged) Reset() {
+	*x = NoteStatusChanged{}
+	mi := &file_note_v1_events_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NoteStatusChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NoteStatusChanged) ProtoMessage() {}
+
+func (x *NoteStatusChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_events_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NoteStatusChanged.ProtoReflect.Descriptor instead.
+func (*NoteStatusChanged) Descriptor() ([]byte, []int) {
+	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *NoteStatusChanged) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
+func (x *NoteStatusChanged) GetActorId() string {
+	if x != nil {
+		return x.ActorId
+	}
+	return ""
+}
+
 // The list of tasks has other entries for the note; load it again. Audience: everyone who can see the note.
 type TasksChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1609,7 +1662,7 @@ type TasksChanged struct {
 
 func (x *TasksChanged) Reset() {
 	*x = TasksChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1621,7 +1674,7 @@ func (x *TasksChanged) String() string {
 func (*TasksChanged) ProtoMessage() {}
 
 func (x *TasksChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1634,7 +1687,7 @@ func (x *TasksChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TasksChanged.ProtoReflect.Descriptor instead.
 func (*TasksChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TasksChanged) GetNoteId() string {
@@ -1654,7 +1707,7 @@ type PropertiesChanged struct {
 
 func (x *PropertiesChanged) Reset() {
 	*x = PropertiesChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1666,7 +1719,7 @@ func (x *PropertiesChanged) String() string {
 func (*PropertiesChanged) ProtoMessage() {}
 
 func (x *PropertiesChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1679,7 +1732,7 @@ func (x *PropertiesChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PropertiesChanged.ProtoReflect.Descriptor instead.
 func (*PropertiesChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *PropertiesChanged) GetNoteId() string {
@@ -1699,7 +1752,7 @@ type NotificationsChanged struct {
 
 func (x *NotificationsChanged) Reset() {
 	*x = NotificationsChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1711,7 +1764,7 @@ func (x *NotificationsChanged) String() string {
 func (*NotificationsChanged) ProtoMessage() {}
 
 func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1724,7 +1777,7 @@ func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsChanged.ProtoReflect.Descriptor instead.
 func (*NotificationsChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *NotificationsChanged) GetWorkspaceId() string {
@@ -1744,7 +1797,7 @@ type NotificationsAdded struct {
 
 func (x *NotificationsAdded) Reset() {
 	*x = NotificationsAdded{}
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1756,7 +1809,7 @@ func (x *NotificationsAdded) String() string {
 func (*NotificationsAdded) ProtoMessage() {}
 
 func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1769,7 +1822,7 @@ func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *NotificationsAdded) GetAdded() []*NotificationsAdded_Added {
@@ -1794,7 +1847,7 @@ type NotificationsMissed struct {
 
 func (x *NotificationsMissed) Reset() {
 	*x = NotificationsMissed{}
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1806,7 +1859,7 @@ func (x *NotificationsMissed) String() string {
 func (*NotificationsMissed) ProtoMessage() {}
 
 func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1819,7 +1872,7 @@ func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsMissed.ProtoReflect.Descriptor instead.
 func (*NotificationsMissed) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *NotificationsMissed) GetPersonId() string {
@@ -1862,7 +1915,7 @@ type AccessChanged struct {
 
 func (x *AccessChanged) Reset() {
 	*x = AccessChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1874,7 +1927,7 @@ func (x *AccessChanged) String() string {
 func (*AccessChanged) ProtoMessage() {}
 
 func (x *AccessChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1887,7 +1940,7 @@ func (x *AccessChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChanged.ProtoReflect.Descriptor instead.
 func (*AccessChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AccessChanged) GetWorkspaceId() string {
@@ -1912,7 +1965,7 @@ type MembersChanged struct {
 
 func (x *MembersChanged) Reset() {
 	*x = MembersChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1924,7 +1977,7 @@ func (x *MembersChanged) String() string {
 func (*MembersChanged) ProtoMessage() {}
 
 func (x *MembersChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1937,7 +1990,7 @@ func (x *MembersChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersChanged.ProtoReflect.Descriptor instead.
 func (*MembersChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *MembersChanged) GetRevision() int32 {
@@ -1997,7 +2050,7 @@ type NoteAudited struct {
 
 func (x *NoteAudited) Reset() {
 	*x = NoteAudited{}
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2009,7 +2062,7 @@ func (x *NoteAudited) String() string {
 func (*NoteAudited) ProtoMessage() {}
 
 func (x *NoteAudited) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2022,7 +2075,7 @@ func (x *NoteAudited) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteAudited.ProtoReflect.Descriptor instead.
 func (*NoteAudited) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{27}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *NoteAudited) GetNoteId() string {
@@ -2099,7 +2152,7 @@ type WorkspaceCleared struct {
 
 func (x *WorkspaceCleared) Reset() {
 	*x = WorkspaceCleared{}
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2111,7 +2164,7 @@ func (x *WorkspaceCleared) String() string {
 func (*WorkspaceCleared) ProtoMessage() {}
 
 func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2124,7 +2177,7 @@ func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceCleared.ProtoReflect.Descriptor instead.
 func (*WorkspaceCleared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{28}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *WorkspaceCleared) GetWorkspaceId() string {
@@ -2145,7 +2198,7 @@ type Thread_Anchor struct {
 
 func (x *Thread_Anchor) Reset() {
 	*x = Thread_Anchor{}
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2157,7 +2210,7 @@ func (x *Thread_Anchor) String() string {
 func (*Thread_Anchor) ProtoMessage() {}
 
 func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2204,7 +2257,7 @@ type Thread_Reaction struct {
 
 func (x *Thread_Reaction) Reset() {
 	*x = Thread_Reaction{}
-	mi := &file_note_v1_events_proto_msgTypes[30]
+	mi := &file_note_v1_events_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2216,7 +2269,7 @@ func (x *Thread_Reaction) String() string {
 func (*Thread_Reaction) ProtoMessage() {}
 
 func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[30]
+	mi := &file_note_v1_events_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2267,7 +2320,7 @@ type Thread_Comment struct {
 
 func (x *Thread_Comment) Reset() {
 	*x = Thread_Comment{}
-	mi := &file_note_v1_events_proto_msgTypes[31]
+	mi := &file_note_v1_events_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2279,7 +2332,7 @@ func (x *Thread_Comment) String() string {
 func (*Thread_Comment) ProtoMessage() {}
 
 func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[31]
+	mi := &file_note_v1_events_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2375,7 +2428,7 @@ type NotificationsAdded_Added struct {
 
 func (x *NotificationsAdded_Added) Reset() {
 	*x = NotificationsAdded_Added{}
-	mi := &file_note_v1_events_proto_msgTypes[32]
+	mi := &file_note_v1_events_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2387,7 +2440,7 @@ func (x *NotificationsAdded_Added) String() string {
 func (*NotificationsAdded_Added) ProtoMessage() {}
 
 func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[32]
+	mi := &file_note_v1_events_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2400,7 +2453,7 @@ func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded_Added.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded_Added) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{23, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{24, 0}
 }
 
 func (x *NotificationsAdded_Added) GetNotificationId() string {
@@ -2587,7 +2640,10 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\rThreadDeleted\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1b\n" +
-	"\tthread_id\x18\x03 \x01(\tR\bthreadId\"'\n" +
+	"\tthread_id\x18\x03 \x01(\tR\bthreadId\"G\n" +
+	"\x11NoteStatusChanged\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
+	"\bactor_id\x18\x02 \x01(\tR\aactorId\"'\n" +
 	"\fTasksChanged\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\",\n" +
 	"\x11PropertiesChanged\x12\x17\n" +
@@ -2639,7 +2695,7 @@ func file_note_v1_events_proto_rawDescGZIP() []byte {
 	return file_note_v1_events_proto_rawDescData
 }
 
-var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
+var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
 var file_note_v1_events_proto_goTypes = []any{
 	(*NoteCreated)(nil),              // 0: note.v1.NoteCreated
 	(*NoteChanged)(nil),              // 1: note.v1.NoteChanged
@@ -2661,41 +2717,42 @@ var file_note_v1_events_proto_goTypes = []any{
 	(*ThreadChanged)(nil),            // 17: note.v1.ThreadChanged
 	(*Thread)(nil),                   // 18: note.v1.Thread
 	(*ThreadDeleted)(nil),            // 19: note.v1.ThreadDeleted
-	(*TasksChanged)(nil),             // 20: note.v1.TasksChanged
-	(*PropertiesChanged)(nil),        // 21: note.v1.PropertiesChanged
-	(*NotificationsChanged)(nil),     // 22: note.v1.NotificationsChanged
-	(*NotificationsAdded)(nil),       // 23: note.v1.NotificationsAdded
-	(*NotificationsMissed)(nil),      // 24: note.v1.NotificationsMissed
-	(*AccessChanged)(nil),            // 25: note.v1.AccessChanged
-	(*MembersChanged)(nil),           // 26: note.v1.MembersChanged
-	(*NoteAudited)(nil),              // 27: note.v1.NoteAudited
-	(*WorkspaceCleared)(nil),         // 28: note.v1.WorkspaceCleared
-	(*Thread_Anchor)(nil),            // 29: note.v1.Thread.Anchor
-	(*Thread_Reaction)(nil),          // 30: note.v1.Thread.Reaction
-	(*Thread_Comment)(nil),           // 31: note.v1.Thread.Comment
-	(*NotificationsAdded_Added)(nil), // 32: note.v1.NotificationsAdded.Added
-	(*timestamppb.Timestamp)(nil),    // 33: google.protobuf.Timestamp
-	(*structpb.ListValue)(nil),       // 34: google.protobuf.ListValue
+	(*NoteStatusChanged)(nil),        // 20: note.v1.NoteStatusChanged
+	(*TasksChanged)(nil),             // 21: note.v1.TasksChanged
+	(*PropertiesChanged)(nil),        // 22: note.v1.PropertiesChanged
+	(*NotificationsChanged)(nil),     // 23: note.v1.NotificationsChanged
+	(*NotificationsAdded)(nil),       // 24: note.v1.NotificationsAdded
+	(*NotificationsMissed)(nil),      // 25: note.v1.NotificationsMissed
+	(*AccessChanged)(nil),            // 26: note.v1.AccessChanged
+	(*MembersChanged)(nil),           // 27: note.v1.MembersChanged
+	(*NoteAudited)(nil),              // 28: note.v1.NoteAudited
+	(*WorkspaceCleared)(nil),         // 29: note.v1.WorkspaceCleared
+	(*Thread_Anchor)(nil),            // 30: note.v1.Thread.Anchor
+	(*Thread_Reaction)(nil),          // 31: note.v1.Thread.Reaction
+	(*Thread_Comment)(nil),           // 32: note.v1.Thread.Comment
+	(*NotificationsAdded_Added)(nil), // 33: note.v1.NotificationsAdded.Added
+	(*timestamppb.Timestamp)(nil),    // 34: google.protobuf.Timestamp
+	(*structpb.ListValue)(nil),       // 35: google.protobuf.ListValue
 }
 var file_note_v1_events_proto_depIdxs = []int32{
-	33, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
+	34, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
 	3,  // 1: note.v1.NoteChanged.tags:type_name -> note.v1.Tags
-	33, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
+	34, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
 	2,  // 3: note.v1.NoteChanged.edits:type_name -> note.v1.TextEdit
-	34, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
-	33, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
-	33, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
+	35, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
+	34, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
+	34, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
 	4,  // 7: note.v1.NoteRestored.entry:type_name -> note.v1.Entry
 	4,  // 8: note.v1.NoteShared.entry:type_name -> note.v1.Entry
 	18, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
-	29, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
-	31, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
-	33, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
-	33, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
-	32, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
-	33, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
-	33, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
-	30, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
+	30, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
+	32, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
+	34, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
+	34, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
+	33, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
+	34, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
+	34, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
+	31, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
 	18, // [18:18] is the sub-list for method output_type
 	18, // [18:18] is the sub-list for method input_type
 	18, // [18:18] is the sub-list for extension type_name
@@ -2710,14 +2767,14 @@ func file_note_v1_events_proto_init() {
 	}
 	file_note_v1_events_proto_msgTypes[1].OneofWrappers = []any{}
 	file_note_v1_events_proto_msgTypes[18].OneofWrappers = []any{}
-	file_note_v1_events_proto_msgTypes[31].OneofWrappers = []any{}
+	file_note_v1_events_proto_msgTypes[32].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_events_proto_rawDesc), len(file_note_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   33,
+			NumMessages:   34,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -708,7 +708,10 @@ type SharedNote struct {
 	Next     *SharedTitle  `protobuf:"bytes,10,opt,name=next,proto3" json:"next,omitempty"`
 	Rendered *string       `protobuf:"bytes,11,opt,name=rendered,proto3,oneof" json:"rendered,omitempty"`
 	// With rendered: the language of the link's first pages, as a BCP 47 tag.
-	Language      string `protobuf:"bytes,12,opt,name=language,proto3" json:"language,omitempty"`
+	Language string `protobuf:"bytes,12,opt,name=language,proto3" json:"language,omitempty"`
+	Retired  bool   `protobuf:"varint,13,opt,name=retired,proto3" json:"retired,omitempty"`
+	// Of a retired note, if the link shows it.
+	Replacement   *SharedTitle `protobuf:"bytes,14,opt,name=replacement,proto3" json:"replacement,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -825,6 +828,20 @@ func (x *SharedNote) GetLanguage() string {
 		return x.Language
 	}
 	return ""
+}
+
+func (x *SharedNote) GetRetired() bool {
+	if x != nil {
+		return x.Retired
+	}
+	return false
+}
+
+func (x *SharedNote) GetReplacement() *SharedTitle {
+	if x != nil {
+		return x.Replacement
+	}
+	return nil
 }
 
 type SharedTitle struct {
@@ -1196,7 +1213,7 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\fhas_children\x18\x04 \x01(\bR\vhasChildren\x129\n" +
 	"\n" +
 	"updated_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tupdatedAt\x12\x18\n" +
-	"\aexcerpt\x18\x06 \x01(\tR\aexcerpt\"\xfd\x03\n" +
+	"\aexcerpt\x18\x06 \x01(\tR\aexcerpt\"\xcf\x04\n" +
 	"\n" +
 	"SharedNote\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
@@ -1212,7 +1229,9 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\x04next\x18\n" +
 	" \x01(\v2\x14.note.v1.SharedTitleR\x04next\x12\x1f\n" +
 	"\brendered\x18\v \x01(\tH\x00R\brendered\x88\x01\x01\x12\x1a\n" +
-	"\blanguage\x18\f \x01(\tR\blanguageB\v\n" +
+	"\blanguage\x18\f \x01(\tR\blanguage\x12\x18\n" +
+	"\aretired\x18\r \x01(\bR\aretired\x126\n" +
+	"\vreplacement\x18\x0e \x01(\v2\x14.note.v1.SharedTitleR\vreplacementB\v\n" +
 	"\t_rendered\"3\n" +
 	"\vSharedTitle\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
@@ -1292,24 +1311,25 @@ var file_note_v1_link_proto_depIdxs = []int32{
 	8,  // 9: note.v1.SharedNote.tree:type_name -> note.v1.SharedPage
 	10, // 10: note.v1.SharedNote.previous:type_name -> note.v1.SharedTitle
 	10, // 11: note.v1.SharedNote.next:type_name -> note.v1.SharedTitle
-	12, // 12: note.v1.SharedThread.comments:type_name -> note.v1.SharedComment
-	14, // 13: note.v1.SharedComment.created_at:type_name -> google.protobuf.Timestamp
-	14, // 14: note.v1.AddGuestCommentRequest.link_created_at:type_name -> google.protobuf.Timestamp
-	2,  // 15: note.v1.LinkService.ListReaders:input_type -> note.v1.ListReadersRequest
-	5,  // 16: note.v1.LinkService.GetSharedNote:input_type -> note.v1.GetSharedNoteRequest
-	6,  // 17: note.v1.LinkService.ListSharedPages:input_type -> note.v1.ListSharedPagesRequest
-	0,  // 18: note.v1.LinkService.GetSharedPiece:input_type -> note.v1.GetSharedPieceRequest
-	13, // 19: note.v1.LinkService.AddGuestComment:input_type -> note.v1.AddGuestCommentRequest
-	3,  // 20: note.v1.LinkService.ListReaders:output_type -> note.v1.Readers
-	9,  // 21: note.v1.LinkService.GetSharedNote:output_type -> note.v1.SharedNote
-	7,  // 22: note.v1.LinkService.ListSharedPages:output_type -> note.v1.SharedPages
-	1,  // 23: note.v1.LinkService.GetSharedPiece:output_type -> note.v1.SharedPiece
-	11, // 24: note.v1.LinkService.AddGuestComment:output_type -> note.v1.SharedThread
-	20, // [20:25] is the sub-list for method output_type
-	15, // [15:20] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	10, // 12: note.v1.SharedNote.replacement:type_name -> note.v1.SharedTitle
+	12, // 13: note.v1.SharedThread.comments:type_name -> note.v1.SharedComment
+	14, // 14: note.v1.SharedComment.created_at:type_name -> google.protobuf.Timestamp
+	14, // 15: note.v1.AddGuestCommentRequest.link_created_at:type_name -> google.protobuf.Timestamp
+	2,  // 16: note.v1.LinkService.ListReaders:input_type -> note.v1.ListReadersRequest
+	5,  // 17: note.v1.LinkService.GetSharedNote:input_type -> note.v1.GetSharedNoteRequest
+	6,  // 18: note.v1.LinkService.ListSharedPages:input_type -> note.v1.ListSharedPagesRequest
+	0,  // 19: note.v1.LinkService.GetSharedPiece:input_type -> note.v1.GetSharedPieceRequest
+	13, // 20: note.v1.LinkService.AddGuestComment:input_type -> note.v1.AddGuestCommentRequest
+	3,  // 21: note.v1.LinkService.ListReaders:output_type -> note.v1.Readers
+	9,  // 22: note.v1.LinkService.GetSharedNote:output_type -> note.v1.SharedNote
+	7,  // 23: note.v1.LinkService.ListSharedPages:output_type -> note.v1.SharedPages
+	1,  // 24: note.v1.LinkService.GetSharedPiece:output_type -> note.v1.SharedPiece
+	11, // 25: note.v1.LinkService.AddGuestComment:output_type -> note.v1.SharedThread
+	21, // [21:26] is the sub-list for method output_type
+	16, // [16:21] is the sub-list for method input_type
+	16, // [16:16] is the sub-list for extension type_name
+	16, // [16:16] is the sub-list for extension extendee
+	0,  // [0:16] is the sub-list for field type_name
 }
 
 func init() { file_note_v1_link_proto_init() }

@@ -187,6 +187,27 @@ func (e ListNotesParamsView) Valid() bool {
 	}
 }
 
+// Defines values for ListNotesParamsVerification.
+const (
+	IsChanged  ListNotesParamsVerification = "changed"
+	IsOverdue  ListNotesParamsVerification = "overdue"
+	IsVerified ListNotesParamsVerification = "verified"
+)
+
+// Valid indicates whether the value is a known member of the ListNotesParamsVerification enum.
+func (e ListNotesParamsVerification) Valid() bool {
+	switch e {
+	case IsChanged:
+		return true
+	case IsOverdue:
+		return true
+	case IsVerified:
+		return true
+	default:
+		return false
+	}
+}
+
 // AccessRequest defines model for AccessRequest.
 type AccessRequest struct {
 	CreatedAt time.Time `json:"createdAt"`
@@ -326,9 +347,25 @@ type File struct {
 
 	// Received How many bytes are here.
 	Received int64 `json:"received"`
-	Size     int64 `json:"size"`
+
+	// Search Only in the list of a note's files: whether the search finds its words. It is `searchable`, `waiting`, `partial`, `no-text`, `too-large`, `unreadable` or `unsupported`.
+	Search *string `json:"search,omitempty"`
+	Size   int64   `json:"size"`
 
 	// Type Its media type, judged by the content.
+	Type string `json:"type"`
+}
+
+// FileHit With `match=best`, if the words are in a file of the note. The excerpt is then plain text from that file, and `line` is that of its link.
+type FileHit struct {
+	Id   string `json:"id"`
+	Name string `json:"name"`
+
+	// Page The page of a PDF, or the slide; counted from 1.
+	Page  *int    `json:"page,omitempty"`
+	Sheet *string `json:"sheet,omitempty"`
+
+	// Type Its media type.
 	Type string `json:"type"`
 }
 
@@ -364,6 +401,9 @@ type GroupShareList struct {
 
 // Hit What a search has found in a note. Words are in lower case and without accents.
 type Hit struct {
+	// File With `match=best`, if the words are in a file of the note. The excerpt is then plain text from that file, and `line` is that of its link.
+	File *FileHit `json:"file,omitempty"`
+
 	// Heading The nearest heading at the passage or above it.
 	Heading *string `json:"heading,omitempty"`
 
@@ -531,6 +571,12 @@ type NewNotes struct {
 	Items []NewNote `json:"items"`
 }
 
+// NewRetirement defines model for NewRetirement.
+type NewRetirement struct {
+	// ReplacementId The note that readers should use instead. Empty for none.
+	ReplacementId *string `json:"replacementId,omitempty"`
+}
+
 // NewThread defines model for NewThread.
 type NewThread struct {
 	// Anchor A TextRange. That of a suggestion may be empty.
@@ -547,6 +593,21 @@ type NewThread struct {
 
 	// Replacement Suggests this text in place of the anchor's words. The anchor may then be empty, to insert.
 	Replacement *string `json:"replacement,omitempty"`
+}
+
+// NewVerification defines model for NewVerification.
+type NewVerification struct {
+	// DueAt The next review, in place of `months` from now.
+	DueAt *time.Time `json:"dueAt,omitempty"`
+
+	// Months Without it there is no end.
+	Months *int32 `json:"months,omitempty"`
+
+	// ReviewerId An editor of the note. Default: the caller. While they are deactivated or no editor, the owner reviews it.
+	ReviewerId *string `json:"reviewerId,omitempty"`
+
+	// Version The version that was read. Default: the present one.
+	Version *int32 `json:"version,omitempty"`
 }
 
 // Note defines model for Note.
@@ -567,6 +628,9 @@ type Note struct {
 	HasChildren bool   `json:"hasChildren"`
 	Id          string `json:"id"`
 
+	// Locked Present and true if it is locked.
+	Locked *bool `json:"locked,omitempty"`
+
 	// Owner A person as others see them.
 	Owner externalRef0.Who `json:"owner"`
 
@@ -575,16 +639,22 @@ type Note struct {
 	Pinned   bool    `json:"pinned"`
 
 	// Restricted It takes no role from above, except the owner's.
-	Restricted bool       `json:"restricted"`
-	Role       Role       `json:"role"`
-	Tags       []string   `json:"tags"`
-	Title      string     `json:"title"`
-	TrashedAt  *time.Time `json:"trashedAt"`
-	UpdatedAt  time.Time  `json:"updatedAt"`
+	Restricted bool `json:"restricted"`
+
+	// Retirement It names only notes that the caller can open.
+	Retirement *Retirement `json:"retirement,omitempty"`
+	Role       Role        `json:"role"`
+	Tags       []string    `json:"tags"`
+	Title      string      `json:"title"`
+	TrashedAt  *time.Time  `json:"trashedAt"`
+	UpdatedAt  time.Time   `json:"updatedAt"`
 
 	// UpdatedBy A person as others see them.
 	UpdatedBy externalRef0.Who `json:"updatedBy"`
-	Version   int32            `json:"version"`
+
+	// Verification An editor's statement that a version is correct. It is missing while the note is retired.
+	Verification *Verification `json:"verification,omitempty"`
+	Version      int32         `json:"version"`
 }
 
 // NoteChange defines model for NoteChange.
@@ -616,7 +686,7 @@ type NoteItem struct {
 	// CreatedBy A person as others see them.
 	CreatedBy externalRef0.Who `json:"createdBy"`
 
-	// Excerpt The first 200 characters of the body; in a search, of the best passage.
+	// Excerpt The first 200 characters after the front matter, or none if that exceeds 16 kB; in a search, of the best passage.
 	Excerpt string `json:"excerpt"`
 
 	// HasChildren One sees a note below it.
@@ -625,6 +695,9 @@ type NoteItem struct {
 	// Hit What a search has found in a note. Words are in lower case and without accents.
 	Hit *Hit   `json:"hit,omitempty"`
 	Id  string `json:"id"`
+
+	// Locked Present and true if it is locked.
+	Locked *bool `json:"locked,omitempty"`
 
 	// Owner A person as others see them.
 	Owner externalRef0.Who `json:"owner"`
@@ -638,7 +711,10 @@ type NoteItem struct {
 
 	// Restricted It takes no role from above, except the owner's.
 	Restricted bool `json:"restricted"`
-	Role       Role `json:"role"`
+
+	// Retirement It names only notes that the caller can open.
+	Retirement *Retirement `json:"retirement,omitempty"`
+	Role       Role        `json:"role"`
 
 	// Shared Others than the owner can see it.
 	Shared    bool       `json:"shared"`
@@ -649,7 +725,10 @@ type NoteItem struct {
 
 	// UpdatedBy A person as others see them.
 	UpdatedBy externalRef0.Who `json:"updatedBy"`
-	Version   int32            `json:"version"`
+
+	// Verification An editor's statement that a version is correct. It is missing while the note is retired.
+	Verification *Verification `json:"verification,omitempty"`
+	Version      int32         `json:"version"`
 }
 
 // NoteList defines model for NoteList.
@@ -713,7 +792,7 @@ type Notification struct {
 	NoteId    string `json:"noteId"`
 	NoteTitle string `json:"noteTitle"`
 
-	// Outcome For the author of a suggestion: `accepted` or `rejected`. Its kind is `reply`.
+	// Outcome For the author of a suggestion: `accepted` or `rejected`. For a reviewer whose review is due: `review`. Its kind is `reply`.
 	Outcome *string `json:"outcome,omitempty"`
 
 	// Quote The Markdown of the words that it is about: the line with the mention as it is now, or the words of the thread. Missing if the line is deleted.
@@ -768,6 +847,13 @@ type OwnReactions struct {
 // Path defines model for Path.
 type Path struct {
 	Items []externalRef0.NoteRef `json:"items"`
+}
+
+// PinnedList defines model for PinnedList.
+type PinnedList struct {
+	// Incomplete The pinned notes of which some part is left out.
+	Incomplete []externalRef0.NoteRef `json:"incomplete"`
+	Items      []NoteItem             `json:"items"`
 }
 
 // PropertyChange It has one of `value`, `remove` and `newName`. For the first two, `previous` is the present value, and is missing if there is none. The case of `name` does not matter.
@@ -834,6 +920,19 @@ type Reason struct {
 	Note      *externalRef0.NoteRef `json:"note,omitempty"`
 }
 
+// Retirement It names only notes that the caller can open.
+type Retirement struct {
+	Above *externalRef0.NoteRef `json:"above,omitempty"`
+	At    time.Time             `json:"at"`
+
+	// By A person as others see them.
+	By externalRef0.Who `json:"by"`
+
+	// Inherited It is retired with a note above it, which is `above`.
+	Inherited   bool                  `json:"inherited"`
+	Replacement *externalRef0.NoteRef `json:"replacement,omitempty"`
+}
+
 // Revision defines model for Revision.
 type Revision struct {
 	// Author A person as others see them.
@@ -888,12 +987,21 @@ type RoleChange struct {
 // Row defines model for Row.
 type Row struct {
 	// CanEdit Whether one's role allows to change it.
-	CanEdit    bool           `json:"canEdit"`
-	CreatedAt  time.Time      `json:"createdAt"`
-	Id         string         `json:"id"`
+	CanEdit   bool      `json:"canEdit"`
+	CreatedAt time.Time `json:"createdAt"`
+	Id        string    `json:"id"`
+
+	// Locked Present and true if the note is locked.
+	Locked     *bool          `json:"locked,omitempty"`
 	Properties PropertyValues `json:"properties"`
-	Title      string         `json:"title"`
-	UpdatedAt  time.Time      `json:"updatedAt"`
+
+	// Retired Present and true if it is retired.
+	Retired   *bool     `json:"retired,omitempty"`
+	Title     string    `json:"title"`
+	UpdatedAt time.Time `json:"updatedAt"`
+
+	// Verification An editor's statement that a version is correct. It is missing while the note is retired.
+	Verification *Verification `json:"verification,omitempty"`
 
 	// Version The version that got these properties; 0 if none did.
 	Version int32 `json:"version"`
@@ -998,6 +1106,9 @@ type Task struct {
 
 	// Line Counted from 1.
 	Line int32 `json:"line"`
+
+	// Locked Present and true if the note is locked.
+	Locked *bool `json:"locked,omitempty"`
 
 	// Markdown The same as it is written, up to 1,500 characters.
 	Markdown  *string `json:"markdown,omitempty"`
@@ -1133,6 +1244,27 @@ type TruncatedNote struct {
 	Title string `json:"title"`
 }
 
+// Verification An editor's statement that a version is correct. It is missing while the note is retired.
+type Verification struct {
+	At time.Time `json:"at"`
+
+	// By A person as others see them.
+	By externalRef0.Who `json:"by"`
+
+	// Changed The note has a later version.
+	Changed bool `json:"changed"`
+
+	// DueAt From then on it is overdue. Missing without an end.
+	DueAt *time.Time `json:"dueAt,omitempty"`
+
+	// Months The time between two reviews.
+	Months *int32 `json:"months,omitempty"`
+
+	// Reviewer A person as others see them.
+	Reviewer externalRef0.Who `json:"reviewer"`
+	Version  int32            `json:"version"`
+}
+
 // Webhook defines model for Webhook.
 type Webhook struct {
 	CreatedAt time.Time `json:"createdAt"`
@@ -1191,11 +1323,17 @@ type Withheld struct {
 // CommentId defines model for CommentId.
 type CommentId = string
 
+// Deep defines model for Deep.
+type Deep = bool
+
 // IdempotencyKey defines model for IdempotencyKey.
 type IdempotencyKey = string
 
 // IfMatch defines model for IfMatch.
 type IfMatch = string
+
+// NoTemplates defines model for NoTemplates.
+type NoTemplates = bool
 
 // NoteId defines model for NoteId.
 type NoteId = string
@@ -1275,6 +1413,15 @@ type ListNotesParams struct {
 	// LinksTo In place of `q`, only notes whose text links to this note (id). A page may be shorter than `limit` and still have a next one.
 	LinksTo *string `form:"linksTo,omitempty" json:"linksTo,omitempty"`
 
+	// Verification Only notes whose verification is in this state. One that is overdue is not `changed`, and one that has changed is not `verified`.
+	Verification *ListNotesParamsVerification `form:"verification,omitempty" json:"verification,omitempty"`
+
+	// Ids Only these notes. Up to 100 ids, separated by commas.
+	Ids *string `form:"ids,omitempty" json:"ids,omitempty"`
+
+	// WithPath Each item gets its `path`.
+	WithPath *bool `form:"withPath,omitempty" json:"withPath,omitempty"`
+
 	// ForGroup Only notes in which a group or everybody has a role; with false, only the others.
 	ForGroup *bool `form:"forGroup,omitempty" json:"forGroup,omitempty"`
 
@@ -1290,6 +1437,9 @@ type ListNotesParamsMatch string
 
 // ListNotesParamsView defines parameters for ListNotes.
 type ListNotesParamsView string
+
+// ListNotesParamsVerification defines parameters for ListNotes.
+type ListNotesParamsVerification string
 
 // CreateNoteParams defines parameters for CreateNote.
 type CreateNoteParams struct {
@@ -1348,13 +1498,13 @@ type ChangeTextParams struct {
 	// SeenVersion The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old; an insertion may be 30 seconds old. Without the header, a late edit is refused only if it overlaps one that it missed.
 	SeenVersion *int32 `json:"Seen-Version,omitempty"`
 
-	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival. The clocks of the note service's replicas must agree.
 	TypedAt *TypedAt `json:"Typed-At,omitempty"`
 }
 
 // MergeTextParams defines parameters for MergeText.
 type MergeTextParams struct {
-	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival. The clocks of the note service's replicas must agree.
 	TypedAt *TypedAt `json:"Typed-At,omitempty"`
 
 	// ShowWithheld Allows that visitors of a public note then see text that was left out. Otherwise 409 `shows-withheld`.
@@ -1437,6 +1587,12 @@ type ListRowsParams struct {
 	// GroupBy A property. The response has its `groups`, and `limit` counts for each. There is no next page.
 	GroupBy *string `form:"groupBy,omitempty" json:"groupBy,omitempty"`
 
+	// Deep Also the notes below the children, as far as one sees their parents. Each follows its parent.
+	Deep *Deep `form:"deep,omitempty" json:"deep,omitempty"`
+
+	// NoTemplates Leave out notes with the tag `template`, and those below them.
+	NoTemplates *NoTemplates `form:"noTemplates,omitempty" json:"noTemplates,omitempty"`
+
 	// Cursor nextCursor of the page before. Opaque.
 	Cursor *externalRef0.Cursor `form:"cursor,omitempty" json:"cursor,omitempty"`
 
@@ -1491,8 +1647,14 @@ type ListPropertyOffersParams struct {
 	// Parent The note above them. Without it, they are the notes at the top.
 	Parent *string `form:"parent,omitempty" json:"parent,omitempty"`
 
-	// Unrestricted Leave out restricted notes, which other readers of the parent may not see.
+	// Unrestricted Leave out restricted notes, which other readers of the parent may not see. It overrides `deep`.
 	Unrestricted *bool `form:"unrestricted,omitempty" json:"unrestricted,omitempty"`
+
+	// Deep Also the notes below the children, as far as one sees their parents. Each follows its parent.
+	Deep *Deep `form:"deep,omitempty" json:"deep,omitempty"`
+
+	// NoTemplates Leave out notes with the tag `template`, and those below them.
+	NoTemplates *NoTemplates `form:"noTemplates,omitempty" json:"noTemplates,omitempty"`
 }
 
 // ListTagsParams defines parameters for ListTags.
@@ -1570,6 +1732,9 @@ type SetOwnerJSONRequestBody = externalRef0.NewOwner
 // SetPropertyJSONRequestBody defines body for SetProperty for application/json ContentType.
 type SetPropertyJSONRequestBody = PropertyChange
 
+// RetireNoteJSONRequestBody defines body for RetireNote for application/json ContentType.
+type RetireNoteJSONRequestBody = NewRetirement
+
 // ShareNoteJSONRequestBody defines body for ShareNote for application/json ContentType.
 type ShareNoteJSONRequestBody = ShareChange
 
@@ -1590,6 +1755,9 @@ type UpdateCommentJSONRequestBody = CommentChange
 
 // ReactJSONRequestBody defines body for React for application/json ContentType.
 type ReactJSONRequestBody = OwnReactions
+
+// VerifyNoteJSONRequestBody defines body for VerifyNote for application/json ContentType.
+type VerifyNoteJSONRequestBody = NewVerification
 
 // ReadNotificationsJSONRequestBody defines body for ReadNotifications for application/json ContentType.
 type ReadNotificationsJSONRequestBody = ReadNotifications
@@ -1742,6 +1910,12 @@ type ServerInterface interface {
 	// ShareWithGroup Let the members of a group see the note, or change their role (owner, editor)
 	// (PUT /api/v1/notes/{id}/groups/{groupId})
 	ShareWithGroup(c *gin.Context, id NoteId, groupId string)
+	// UnlockNote Unlock a note (editor)
+	// (DELETE /api/v1/notes/{id}/lock)
+	UnlockNote(c *gin.Context, id NoteId)
+	// LockNote Lock a note against slips (editor)
+	// (PUT /api/v1/notes/{id}/lock)
+	LockNote(c *gin.Context, id NoteId)
 	// MoveNote Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
 	// (POST /api/v1/notes/{id}/move)
 	MoveNote(c *gin.Context, id NoteId, params MoveNoteParams)
@@ -1781,6 +1955,12 @@ type ServerInterface interface {
 	// RestrictNote Let a note take no role from above, except the owner's (editor)
 	// (PUT /api/v1/notes/{id}/restricted)
 	RestrictNote(c *gin.Context, id NoteId)
+	// ReinstateNote Undo the retirement of a note (editor)
+	// (DELETE /api/v1/notes/{id}/retirement)
+	ReinstateNote(c *gin.Context, id NoteId)
+	// RetireNote Retire a note for everybody, or change its replacement (editor)
+	// (PUT /api/v1/notes/{id}/retirement)
+	RetireNote(c *gin.Context, id NoteId)
 	// ListRevisions What the note was before, newest first
 	// (GET /api/v1/notes/{id}/revisions)
 	ListRevisions(c *gin.Context, id NoteId, params ListRevisionsParams)
@@ -1838,6 +2018,12 @@ type ServerInterface interface {
 	// KeepBothSentences Add the late sentences of a conflict behind the saved ones, and resolve the thread (editor)
 	// (POST /api/v1/notes/{id}/threads/{threadId}/keep-both)
 	KeepBothSentences(c *gin.Context, id NoteId, threadId ThreadId, params KeepBothSentencesParams)
+	// UnverifyNote Remove a note's verification (editor, and no token)
+	// (DELETE /api/v1/notes/{id}/verification)
+	UnverifyNote(c *gin.Context, id NoteId)
+	// VerifyNote State that a note is correct, or renew that (editor)
+	// (PUT /api/v1/notes/{id}/verification)
+	VerifyNote(c *gin.Context, id NoteId)
 	// ListNotifications What happened that concerns the person, newest first
 	// (GET /api/v1/notifications)
 	ListNotifications(c *gin.Context, params ListNotificationsParams)
@@ -1847,9 +2033,15 @@ type ServerInterface interface {
 	// SetTimeZone Set the time zone of one's reminders
 	// (PUT /api/v1/notifications/time-zone)
 	SetTimeZone(c *gin.Context)
+	// ListPinned The caller's pinned notes with all notes below them, for a copy on a device
+	// (GET /api/v1/pinned)
+	ListPinned(c *gin.Context)
 	// ListPropertyOffers The names and values of the properties of siblings that one sees, the most frequent first
 	// (GET /api/v1/properties)
 	ListPropertyOffers(c *gin.Context, params ListPropertyOffersParams)
+	// ListReviews The notes whose review is due and is the caller's
+	// (GET /api/v1/reviews)
+	ListReviews(c *gin.Context)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(c *gin.Context, params ListTagsParams)
@@ -2144,6 +2336,30 @@ func (siw *ServerInterfaceWrapper) ListNotes(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "linksTo", c.Request.URL.Query(), &params.LinksTo, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter linksTo: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "verification" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "verification", c.Request.URL.Query(), &params.Verification, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter verification: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "ids" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "ids", c.Request.URL.Query(), &params.Ids, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter ids: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "withPath" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "withPath", c.Request.URL.Query(), &params.WithPath, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter withPath: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -3053,6 +3269,56 @@ func (siw *ServerInterfaceWrapper) ShareWithGroup(c *gin.Context) {
 	siw.Handler.ShareWithGroup(c, id, groupId)
 }
 
+// UnlockNote operation middleware
+func (siw *ServerInterfaceWrapper) UnlockNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.UnlockNote(c, id)
+}
+
+// LockNote operation middleware
+func (siw *ServerInterfaceWrapper) LockNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.LockNote(c, id)
+}
+
 // MoveNote operation middleware
 func (siw *ServerInterfaceWrapper) MoveNote(c *gin.Context) {
 
@@ -3440,6 +3706,56 @@ func (siw *ServerInterfaceWrapper) RestrictNote(c *gin.Context) {
 	siw.Handler.RestrictNote(c, id)
 }
 
+// ReinstateNote operation middleware
+func (siw *ServerInterfaceWrapper) ReinstateNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ReinstateNote(c, id)
+}
+
+// RetireNote operation middleware
+func (siw *ServerInterfaceWrapper) RetireNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.RetireNote(c, id)
+}
+
 // ListRevisions operation middleware
 func (siw *ServerInterfaceWrapper) ListRevisions(c *gin.Context) {
 
@@ -3642,6 +3958,22 @@ func (siw *ServerInterfaceWrapper) ListRows(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "groupBy", c.Request.URL.Query(), &params.GroupBy, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter groupBy: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "deep" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "deep", c.Request.URL.Query(), &params.Deep, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter deep: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "noTemplates" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "noTemplates", c.Request.URL.Query(), &params.NoTemplates, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter noTemplates: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -4293,6 +4625,56 @@ func (siw *ServerInterfaceWrapper) KeepBothSentences(c *gin.Context) {
 	siw.Handler.KeepBothSentences(c, id, threadId, params)
 }
 
+// UnverifyNote operation middleware
+func (siw *ServerInterfaceWrapper) UnverifyNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.UnverifyNote(c, id)
+}
+
+// VerifyNote operation middleware
+func (siw *ServerInterfaceWrapper) VerifyNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.VerifyNote(c, id)
+}
+
 // ListNotifications operation middleware
 func (siw *ServerInterfaceWrapper) ListNotifications(c *gin.Context) {
 
@@ -4354,6 +4736,19 @@ func (siw *ServerInterfaceWrapper) SetTimeZone(c *gin.Context) {
 	siw.Handler.SetTimeZone(c)
 }
 
+// ListPinned operation middleware
+func (siw *ServerInterfaceWrapper) ListPinned(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListPinned(c)
+}
+
 // ListPropertyOffers operation middleware
 func (siw *ServerInterfaceWrapper) ListPropertyOffers(c *gin.Context) {
 
@@ -4379,6 +4774,22 @@ func (siw *ServerInterfaceWrapper) ListPropertyOffers(c *gin.Context) {
 		return
 	}
 
+	// ------------- Optional query parameter "deep" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "deep", c.Request.URL.Query(), &params.Deep, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter deep: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "noTemplates" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "noTemplates", c.Request.URL.Query(), &params.NoTemplates, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter noTemplates: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -4387,6 +4798,19 @@ func (siw *ServerInterfaceWrapper) ListPropertyOffers(c *gin.Context) {
 	}
 
 	siw.Handler.ListPropertyOffers(c, params)
+}
+
+// ListReviews operation middleware
+func (siw *ServerInterfaceWrapper) ListReviews(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListReviews(c)
 }
 
 // ListTags operation middleware
@@ -4681,6 +5105,14 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/restricted", wrapper.UnrestrictNote)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/restricted", wrapper.RestrictNote)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/draft", wrapper.ClearDraft)
+	router.DELETE(options.BaseURL+"/api/v1/notes/:id/verification", wrapper.UnverifyNote)
+	router.PUT(options.BaseURL+"/api/v1/notes/:id/verification", wrapper.VerifyNote)
+	router.DELETE(options.BaseURL+"/api/v1/notes/:id/retirement", wrapper.ReinstateNote)
+	router.PUT(options.BaseURL+"/api/v1/notes/:id/retirement", wrapper.RetireNote)
+	router.DELETE(options.BaseURL+"/api/v1/notes/:id/lock", wrapper.UnlockNote)
+	router.PUT(options.BaseURL+"/api/v1/notes/:id/lock", wrapper.LockNote)
+	router.GET(options.BaseURL+"/api/v1/reviews", wrapper.ListReviews)
+	router.GET(options.BaseURL+"/api/v1/pinned", wrapper.ListPinned)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/path", wrapper.GetPath)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/public", wrapper.GetPublic)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/duplicate", wrapper.DuplicateNote)
@@ -5881,6 +6313,72 @@ func (response ShareWithGroupdefaultApplicationProblemPlusJSONResponse) VisitSha
 	return err
 }
 
+type UnlockNoteRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type UnlockNoteResponseObject interface {
+	VisitUnlockNoteResponse(w http.ResponseWriter) error
+}
+
+type UnlockNote204Response struct {
+}
+
+func (response UnlockNote204Response) VisitUnlockNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type UnlockNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response UnlockNotedefaultApplicationProblemPlusJSONResponse) VisitUnlockNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type LockNoteRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type LockNoteResponseObject interface {
+	VisitLockNoteResponse(w http.ResponseWriter) error
+}
+
+type LockNote204Response struct {
+}
+
+func (response LockNote204Response) VisitLockNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type LockNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response LockNotedefaultApplicationProblemPlusJSONResponse) VisitLockNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type MoveNoteRequestObject struct {
 	Id     NoteId `json:"id"`
 	Params MoveNoteParams
@@ -6393,6 +6891,73 @@ type RestrictNotedefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response RestrictNotedefaultApplicationProblemPlusJSONResponse) VisitRestrictNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ReinstateNoteRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type ReinstateNoteResponseObject interface {
+	VisitReinstateNoteResponse(w http.ResponseWriter) error
+}
+
+type ReinstateNote204Response struct {
+}
+
+func (response ReinstateNote204Response) VisitReinstateNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type ReinstateNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ReinstateNotedefaultApplicationProblemPlusJSONResponse) VisitReinstateNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RetireNoteRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *RetireNoteJSONRequestBody
+}
+
+type RetireNoteResponseObject interface {
+	VisitRetireNoteResponse(w http.ResponseWriter) error
+}
+
+type RetireNote204Response struct {
+}
+
+func (response RetireNote204Response) VisitRetireNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type RetireNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response RetireNotedefaultApplicationProblemPlusJSONResponse) VisitRetireNoteResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
@@ -7218,6 +7783,73 @@ func (response KeepBothSentencesdefaultApplicationProblemPlusJSONResponse) Visit
 	return err
 }
 
+type UnverifyNoteRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type UnverifyNoteResponseObject interface {
+	VisitUnverifyNoteResponse(w http.ResponseWriter) error
+}
+
+type UnverifyNote204Response struct {
+}
+
+func (response UnverifyNote204Response) VisitUnverifyNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type UnverifyNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response UnverifyNotedefaultApplicationProblemPlusJSONResponse) VisitUnverifyNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type VerifyNoteRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *VerifyNoteJSONRequestBody
+}
+
+type VerifyNoteResponseObject interface {
+	VisitVerifyNoteResponse(w http.ResponseWriter) error
+}
+
+type VerifyNote204Response struct {
+}
+
+func (response VerifyNote204Response) VisitVerifyNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type VerifyNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response VerifyNotedefaultApplicationProblemPlusJSONResponse) VisitVerifyNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListNotificationsRequestObject struct {
 	Params ListNotificationsParams
 }
@@ -7323,6 +7955,44 @@ func (response SetTimeZonedefaultApplicationProblemPlusJSONResponse) VisitSetTim
 	return err
 }
 
+type ListPinnedRequestObject struct {
+}
+
+type ListPinnedResponseObject interface {
+	VisitListPinnedResponse(w http.ResponseWriter) error
+}
+
+type ListPinned200JSONResponse PinnedList
+
+func (response ListPinned200JSONResponse) VisitListPinnedResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListPinneddefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListPinneddefaultApplicationProblemPlusJSONResponse) VisitListPinnedResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListPropertyOffersRequestObject struct {
 	Params ListPropertyOffersParams
 }
@@ -7351,6 +8021,46 @@ type ListPropertyOffersdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response ListPropertyOffersdefaultApplicationProblemPlusJSONResponse) VisitListPropertyOffersResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListReviewsRequestObject struct {
+}
+
+type ListReviewsResponseObject interface {
+	VisitListReviewsResponse(w http.ResponseWriter) error
+}
+
+type ListReviews200JSONResponse struct {
+	Items []NoteItem `json:"items"`
+}
+
+func (response ListReviews200JSONResponse) VisitListReviewsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := runtime.JSONMarshalWrite(&buf, response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListReviewsdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListReviewsdefaultApplicationProblemPlusJSONResponse) VisitListReviewsResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := runtime.JSONMarshalWrite(&buf, response.Body); err != nil {
@@ -7742,6 +8452,12 @@ type StrictServerInterface interface {
 	// ShareWithGroup Let the members of a group see the note, or change their role (owner, editor)
 	// (PUT /api/v1/notes/{id}/groups/{groupId})
 	ShareWithGroup(ctx context.Context, request ShareWithGroupRequestObject) (ShareWithGroupResponseObject, error)
+	// UnlockNote Unlock a note (editor)
+	// (DELETE /api/v1/notes/{id}/lock)
+	UnlockNote(ctx context.Context, request UnlockNoteRequestObject) (UnlockNoteResponseObject, error)
+	// LockNote Lock a note against slips (editor)
+	// (PUT /api/v1/notes/{id}/lock)
+	LockNote(ctx context.Context, request LockNoteRequestObject) (LockNoteResponseObject, error)
 	// MoveNote Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
 	// (POST /api/v1/notes/{id}/move)
 	MoveNote(ctx context.Context, request MoveNoteRequestObject) (MoveNoteResponseObject, error)
@@ -7781,6 +8497,12 @@ type StrictServerInterface interface {
 	// RestrictNote Let a note take no role from above, except the owner's (editor)
 	// (PUT /api/v1/notes/{id}/restricted)
 	RestrictNote(ctx context.Context, request RestrictNoteRequestObject) (RestrictNoteResponseObject, error)
+	// ReinstateNote Undo the retirement of a note (editor)
+	// (DELETE /api/v1/notes/{id}/retirement)
+	ReinstateNote(ctx context.Context, request ReinstateNoteRequestObject) (ReinstateNoteResponseObject, error)
+	// RetireNote Retire a note for everybody, or change its replacement (editor)
+	// (PUT /api/v1/notes/{id}/retirement)
+	RetireNote(ctx context.Context, request RetireNoteRequestObject) (RetireNoteResponseObject, error)
 	// ListRevisions What the note was before, newest first
 	// (GET /api/v1/notes/{id}/revisions)
 	ListRevisions(ctx context.Context, request ListRevisionsRequestObject) (ListRevisionsResponseObject, error)
@@ -7838,6 +8560,12 @@ type StrictServerInterface interface {
 	// KeepBothSentences Add the late sentences of a conflict behind the saved ones, and resolve the thread (editor)
 	// (POST /api/v1/notes/{id}/threads/{threadId}/keep-both)
 	KeepBothSentences(ctx context.Context, request KeepBothSentencesRequestObject) (KeepBothSentencesResponseObject, error)
+	// UnverifyNote Remove a note's verification (editor, and no token)
+	// (DELETE /api/v1/notes/{id}/verification)
+	UnverifyNote(ctx context.Context, request UnverifyNoteRequestObject) (UnverifyNoteResponseObject, error)
+	// VerifyNote State that a note is correct, or renew that (editor)
+	// (PUT /api/v1/notes/{id}/verification)
+	VerifyNote(ctx context.Context, request VerifyNoteRequestObject) (VerifyNoteResponseObject, error)
 	// ListNotifications What happened that concerns the person, newest first
 	// (GET /api/v1/notifications)
 	ListNotifications(ctx context.Context, request ListNotificationsRequestObject) (ListNotificationsResponseObject, error)
@@ -7847,9 +8575,15 @@ type StrictServerInterface interface {
 	// SetTimeZone Set the time zone of one's reminders
 	// (PUT /api/v1/notifications/time-zone)
 	SetTimeZone(ctx context.Context, request SetTimeZoneRequestObject) (SetTimeZoneResponseObject, error)
+	// ListPinned The caller's pinned notes with all notes below them, for a copy on a device
+	// (GET /api/v1/pinned)
+	ListPinned(ctx context.Context, request ListPinnedRequestObject) (ListPinnedResponseObject, error)
 	// ListPropertyOffers The names and values of the properties of siblings that one sees, the most frequent first
 	// (GET /api/v1/properties)
 	ListPropertyOffers(ctx context.Context, request ListPropertyOffersRequestObject) (ListPropertyOffersResponseObject, error)
+	// ListReviews The notes whose review is due and is the caller's
+	// (GET /api/v1/reviews)
+	ListReviews(ctx context.Context, request ListReviewsRequestObject) (ListReviewsResponseObject, error)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(ctx context.Context, request ListTagsRequestObject) (ListTagsResponseObject, error)
@@ -8749,6 +9483,58 @@ func (sh *strictHandler) ShareWithGroup(ctx *gin.Context, id NoteId, groupId str
 	}
 }
 
+// UnlockNote operation middleware
+func (sh *strictHandler) UnlockNote(ctx *gin.Context, id NoteId) {
+	var request UnlockNoteRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.UnlockNote(ctx, request.(UnlockNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "UnlockNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(UnlockNoteResponseObject); ok {
+		if err := validResponse.VisitUnlockNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// LockNote operation middleware
+func (sh *strictHandler) LockNote(ctx *gin.Context, id NoteId) {
+	var request LockNoteRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.LockNote(ctx, request.(LockNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "LockNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(LockNoteResponseObject); ok {
+		if err := validResponse.VisitLockNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // MoveNote operation middleware
 func (sh *strictHandler) MoveNote(ctx *gin.Context, id NoteId, params MoveNoteParams) {
 	var request MoveNoteRequestObject
@@ -9155,6 +9941,76 @@ func (sh *strictHandler) RestrictNote(ctx *gin.Context, id NoteId) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(RestrictNoteResponseObject); ok {
 		if err := validResponse.VisitRestrictNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ReinstateNote operation middleware
+func (sh *strictHandler) ReinstateNote(ctx *gin.Context, id NoteId) {
+	var request ReinstateNoteRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.ReinstateNote(ctx, request.(ReinstateNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReinstateNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ReinstateNoteResponseObject); ok {
+		if err := validResponse.VisitReinstateNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// RetireNote operation middleware
+func (sh *strictHandler) RetireNote(ctx *gin.Context, id NoteId) {
+	var request RetireNoteRequestObject
+
+	request.Id = id
+
+	var body RetireNoteJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.RetireNote(ctx, request.(RetireNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RetireNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(RetireNoteResponseObject); ok {
+		if err := validResponse.VisitRetireNoteResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
@@ -9804,6 +10660,76 @@ func (sh *strictHandler) KeepBothSentences(ctx *gin.Context, id NoteId, threadId
 	}
 }
 
+// UnverifyNote operation middleware
+func (sh *strictHandler) UnverifyNote(ctx *gin.Context, id NoteId) {
+	var request UnverifyNoteRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.UnverifyNote(ctx, request.(UnverifyNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "UnverifyNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(UnverifyNoteResponseObject); ok {
+		if err := validResponse.VisitUnverifyNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// VerifyNote operation middleware
+func (sh *strictHandler) VerifyNote(ctx *gin.Context, id NoteId) {
+	var request VerifyNoteRequestObject
+
+	request.Id = id
+
+	var body VerifyNoteJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.VerifyNote(ctx, request.(VerifyNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "VerifyNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(VerifyNoteResponseObject); ok {
+		if err := validResponse.VisitVerifyNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListNotifications operation middleware
 func (sh *strictHandler) ListNotifications(ctx *gin.Context, params ListNotificationsParams) {
 	var request ListNotificationsRequestObject
@@ -9914,6 +10840,30 @@ func (sh *strictHandler) SetTimeZone(ctx *gin.Context) {
 	}
 }
 
+// ListPinned operation middleware
+func (sh *strictHandler) ListPinned(ctx *gin.Context) {
+	var request ListPinnedRequestObject
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.ListPinned(ctx, request.(ListPinnedRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListPinned")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListPinnedResponseObject); ok {
+		if err := validResponse.VisitListPinnedResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListPropertyOffers operation middleware
 func (sh *strictHandler) ListPropertyOffers(ctx *gin.Context, params ListPropertyOffersParams) {
 	var request ListPropertyOffersRequestObject
@@ -9933,6 +10883,30 @@ func (sh *strictHandler) ListPropertyOffers(ctx *gin.Context, params ListPropert
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ListPropertyOffersResponseObject); ok {
 		if err := validResponse.VisitListPropertyOffersResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListReviews operation middleware
+func (sh *strictHandler) ListReviews(ctx *gin.Context) {
+	var request ListReviewsRequestObject
+
+	handler := func(ctx *gin.Context, request any) (any, error) {
+		return sh.ssi.ListReviews(ctx, request.(ListReviewsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListReviews")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListReviewsResponseObject); ok {
+		if err := validResponse.VisitListReviewsResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

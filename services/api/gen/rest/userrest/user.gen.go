@@ -942,7 +942,11 @@ type LinkedNote struct {
 	Pass *string `json:"pass,omitempty"`
 
 	// Rendered The text in the format that `render` names.
-	Rendered *string `json:"rendered,omitempty"`
+	Rendered    *string               `json:"rendered,omitempty"`
+	Replacement *externalRef0.NoteRef `json:"replacement,omitempty"`
+
+	// Retired Present and true if the team no longer uses the note.
+	Retired *bool `json:"retired,omitempty"`
 
 	// Role What people with the link may do: read the note, or also read and write comments.
 	Role LinkRole `json:"role"`
@@ -1057,7 +1061,7 @@ type OpenedInvitation struct {
 type PasswordReset struct {
 	Code string `json:"code"`
 
-	// EndTokensAndLinks Also end the person's API tokens and public links, because somebody else may have made them.
+	// EndTokensAndLinks Also end the person's API tokens, webhooks and public links, because somebody else may have made them.
 	EndTokensAndLinks *bool `json:"endTokensAndLinks,omitempty"`
 
 	// FactorCode A code from an app, or a recovery code.
@@ -1279,6 +1283,9 @@ type UserList struct {
 type Workspace struct {
 	// ApiTokensForbidden Nobody can create or use API tokens.
 	ApiTokensForbidden *bool `json:"apiTokensForbidden,omitempty"`
+
+	// CertificateExpiresAt Only if the single binary has failed to renew its TLS certificate in time.
+	CertificateExpiresAt *time.Time `json:"certificateExpiresAt,omitempty"`
 
 	// DataId The identity of its data, if the operator manages the workspace.
 	DataId *string `json:"dataId,omitempty"`

@@ -967,7 +967,7 @@ type Workspace struct {
 	UserData *DataState `protobuf:"bytes,14,opt,name=user_data,json=userData,proto3" json:"user_data,omitempty"`
 	// Not set while the note service does not respond, or is of a release before 0.5.0.
 	NoteData *DataState `protobuf:"bytes,15,opt,name=note_data,json=noteData,proto3" json:"note_data,omitempty"`
-	// False if the service is of an earlier release, which ignores policy.sign_up_ceiling.
+	// Always true. The operator of 0.8.0 reads it.
 	KnowsSignUpCeiling bool `protobuf:"varint,16,opt,name=knows_sign_up_ceiling,json=knowsSignUpCeiling,proto3" json:"knows_sign_up_ceiling,omitempty"`
 	// Not set without an owner, or by releases before 0.8.0.
 	OwnerRules *OwnerRules `protobuf:"bytes,17,opt,name=owner_rules,json=ownerRules,proto3" json:"owner_rules,omitempty"`

@@ -7,12 +7,13 @@ import (
 	"context"
 	"errors"
 	"net/netip"
+	"time"
 
 	"github.com/gin-gonic/gin"
 
 	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/tenant"
@@ -34,6 +35,8 @@ type Site struct {
 	SendsMail bool
 	// JaegerURL is where an owner's browser reaches Jaeger, or empty.
 	JaegerURL string
+	// CertificateEnd is nil unless the program renews its TLS certificate itself.
+	CertificateEnd func() *time.Time
 }
 
 // Incoming returns gin's context and the request's own context. Handlers use the latter: gin reuses

@@ -4,8 +4,8 @@ import (
 	"github.com/google/uuid"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/version"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/person"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"

@@ -18,7 +18,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/problem"
 	"noteworks.dev/services/internal/retry"
-	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/rest/call"

@@ -66,7 +66,7 @@ type WorkspaceServiceClient interface {
 	// that show the first password. It begins no session.
 	CheckOwner(context.Context, *connect.Request[v1.CheckOwnerRequest]) (*connect.Response[v1.CheckedOwner], error)
 	// Suspends the workspace or forbids its public links, and changes nothing else. Only ApplyWorkspace
-	// undoes that. NOT_FOUND if there is none with this id. Releases before 0.8.0 lack it.
+	// undoes that. NOT_FOUND if there is none with this id.
 	RestrictWorkspace(context.Context, *connect.Request[v1.RestrictWorkspaceRequest]) (*connect.Response[v1.Workspace], error)
 	// Closes the workspace and keeps its data, until its administrator applies the slug again, with
 	// this id or another. Succeeds also if the workspace is already released or deleted.
@@ -184,7 +184,7 @@ type WorkspaceServiceHandler interface {
 	// that show the first password. It begins no session.
 	CheckOwner(context.Context, *connect.Request[v1.CheckOwnerRequest]) (*connect.Response[v1.CheckedOwner], error)
 	// Suspends the workspace or forbids its public links, and changes nothing else. Only ApplyWorkspace
-	// undoes that. NOT_FOUND if there is none with this id. Releases before 0.8.0 lack it.
+	// undoes that. NOT_FOUND if there is none with this id.
 	RestrictWorkspace(context.Context, *connect.Request[v1.RestrictWorkspaceRequest]) (*connect.Response[v1.Workspace], error)
 	// Closes the workspace and keeps its data, until its administrator applies the slug again, with
 	// this id or another. Succeeds also if the workspace is already released or deleted.

@@ -35,6 +35,7 @@ const (
 	WorkspaceTag attribute.Key = "noteworks.workspace.id"
 	PersonTag    attribute.Key = "noteworks.person.id"
 	NoteTag      attribute.Key = "noteworks.note.id"
+	EventTag     attribute.Key = "noteworks.event.type"
 )
 
 // Tag adds an id to the span of ctx. It ignores what is no UUID, so id may come from a request.

@@ -22,6 +22,8 @@ import (
 
 // settings contains the supported standard settings of OpenTelemetry, and two of our own for logs.
 type settings struct {
+	// On a terminal, the default format is `text`; in the single binary, the default level is `WARN`.
+	// Default: `INFO`, `json`. Single binary: yes.
 	LogLevel  slog.Level `env:"LOG_LEVEL" envDefault:"INFO"`
 	LogFormat string     `env:"LOG_FORMAT" should:"json or text"`
 

@@ -18,9 +18,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/internal/version"
+	"noteworks.dev/services/telemetry"
 )
 
 func start(t *testing.T, logs io.Writer, set map[string]string, opts ...telemetry.Option) *telemetry.Telemetry {

@@ -1,18 +1,6 @@
-// Package search finds the notes that a person sees by their words. It turns text,
-// and what people type to find it, into terms for PostgreSQL.
-//
-// It guarantees:
-//   - Case, diacritics, vowel marks of Arabic and Hebrew, and the kinds of quotes and dashes do not
-//     matter: "strasse" finds "Straße".
-//   - Rare words, titles and headings rank a note higher. Its age decides only near ties.
-//   - Neither the order of the hits nor a correction depends on the words of notes that the person does not see.
-//   - Words are found by any part of three letters or more, and by their beginning.
-//   - Scripts without spaces (Chinese, Japanese, Thai and others) and emoji are found by any part.
-//   - What has symbols is found as it is written: "C++", ".NET", "#tag", "1.2.3", addresses.
-//
-// The same rules make both sides, and no text search configuration, locale or extension of the
-// server matters.
-package search
+// Package fold removes the differences between texts that people do not mean: case, accents, invisible characters,
+// and the kinds of spaces, quotes and dashes. The search index stores its results.
+package fold
 
 import (
 	"strings"
@@ -22,8 +10,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Fold returns s without the differences that do not matter.
-func Fold(s string) string {
+// Text returns s without the differences that do not matter.
+func Text(s string) string {
 	var b strings.Builder
 	b.Grow(len(s))
 	space := false
@@ -38,14 +26,14 @@ func Fold(s string) string {
 				b.WriteByte(' ')
 				space = false
 			}
-			writeFolded(&b, r)
+			WriteRune(&b, r)
 		}
 	}
 	return b.String()
 }
 
-// writeFolded writes what one rune becomes: nothing, one rune or several.
-func writeFolded(b *strings.Builder, r rune) {
+// WriteRune writes what one rune becomes: nothing, one rune or several.
+func WriteRune(b *strings.Builder, r rune) {
 	if r < utf8.RuneSelf {
 		b.WriteRune(unicode.ToLower(r))
 		return
@@ -123,22 +111,8 @@ func ignored(r rune) bool {
 		return r == 0x00ad // soft hyphen
 	case r <= 0x036f:
 		return true
-	case r >= 0x0591 && r <= 0x06ed && unicode.IsMark(r), r == 0x0640, r >= 0x1f3fb && r <= 0x1f3ff: // and the line that stretches Arabic words, and skin tones
-		return true
+	case r >= 0x0591 && r <= 0x06ed && unicode.IsMark(r), r == 0x0640, r >= 0x1f3fb && r <= 0x1f3ff:
+		return true // also the line that stretches Arabic words, and skin tones
 	}
 	return unicode.In(r, unicode.Cf, unicode.Variation_Selector)
-}
-
-// unspaced reports whether r belongs to a script that does not put spaces between words, or is an
-// emoji or another symbol outside ASCII.
-func unspaced(r rune) bool {
-	return r >= utf8.RuneSelf && (unicode.IsSymbol(r) || r >= 0x0e00 && unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Bopomofo,
-		unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar))
-}
-
-func inWord(r rune) bool {
-	if r < utf8.RuneSelf {
-		return r >= 'a' && r <= 'z' || r >= '0' && r <= '9'
-	}
-	return unicode.IsLetter(r) || unicode.IsMark(r) || unicode.IsNumber(r)
 }

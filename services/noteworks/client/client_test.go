@@ -1,4 +1,4 @@
-package demo
+package client
 
 import (
 	"io"
@@ -19,7 +19,7 @@ func busyFor(t *testing.T, requests int32, retryAfter string) string {
 			return
 		}
 		w.Header().Set("Retry-After", retryAfter)
-		http.Error(w, `{"detail": "Please try again."}`, http.StatusServiceUnavailable)
+		http.Error(w, `{"code": "busy", "detail": "Please try again."}`, http.StatusServiceUnavailable)
 	}))
 	t.Cleanup(service.Close)
 	return service.URL
@@ -27,20 +27,23 @@ func busyFor(t *testing.T, requests int32, retryAfter string) string {
 
 func TestARequestIsRepeatedWhileTheServiceIsBusy(t *testing.T) {
 	t.Parallel()
-	c, err := signIn(t.Context(), busyFor(t, 2, "0"), "login", object{"accessToken": "sent again"})
-	if err != nil || c.AccessToken != "sent again" {
-		t.Errorf("got %+v, %v", c, err)
+	var got string
+	err := New(busyFor(t, 1, "1"), "").Call(t.Context(), http.MethodPost, "notes", "sent again", &got)
+	if err != nil || got != "sent again" {
+		t.Errorf("got %q, %v", got, err)
 	}
 }
 
 func TestAServiceThatStaysBusyIsReported(t *testing.T) {
 	t.Parallel()
 	for name, url := range map[string]string{
-		"for many requests": busyFor(t, 100, "0"),
+		"for many requests": busyFor(t, 100, "1"),
 		"for a long time":   busyFor(t, 1, "60"),
 	} {
-		_, err := signIn(t.Context(), url, "login", object{})
-		if err == nil || !strings.HasSuffix(err.Error(), "503 Service Unavailable: Please try again") {
+		c := New(url, "")
+		c.Attempts = 2
+		err := c.Call(t.Context(), http.MethodGet, "notes", nil, nil)
+		if err == nil || !strings.HasPrefix(err.Error(), "Please try again.") {
 			t.Errorf("%s: got %v", name, err)
 		}
 	}
