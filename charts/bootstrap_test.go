@@ -1,6 +1,9 @@
 package charts
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 // The CloudNativePG operator refuses a Cluster with two ways to begin.
 func TestARecoveredClusterIsNotInitialized(t *testing.T) {
@@ -45,5 +48,25 @@ func TestAClusterHasNoEmptyPlacement(t *testing.T) {
 	}
 	if affinity := cluster.Spec.Affinity; affinity.Tolerations != nil || affinity.NodeSelector != nil {
 		t.Errorf("the affinity is %#v", affinity)
+	}
+}
+
+// CloudNativePG's default is the latest major version, into which no backup of ours can be loaded.
+func TestAClusterNamesItsImageAndKeepsTheOneThatRuns(t *testing.T) {
+	t.Parallel()
+	const mode = "postgres.mode=cloudnativepg"
+	first := rendered(t, install{values: parsed(t, mode)})
+	running, _ := named[*cnpgCluster](first, "noteworks-postgres")
+	if !strings.Contains(running.Spec.ImageName, "/postgresql:18.") {
+		t.Errorf("a new one has the image %q", running.Spec.ImageName)
+	}
+	running.Spec.ImageName = "postgresql:17.2"
+	for set, want := range map[string]string{
+		mode: "postgresql:17.2", mode + ",postgres.cloudnativepg.imageName=postgresql:17.9": "postgresql:17.9",
+	} {
+		next := rendered(t, install{values: parsed(t, set), cluster: first.objects, upgrade: true})
+		if cluster, _ := named[*cnpgCluster](next, "noteworks-postgres"); cluster.Spec.ImageName != want {
+			t.Errorf("%s: the image is %q, want %q", set, cluster.Spec.ImageName, want)
+		}
 	}
 }

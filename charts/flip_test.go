@@ -103,6 +103,8 @@ func flips(t *testing.T, chart string) []flip {
 // alongside returns the values of the same chart that a flip requires.
 func alongside() map[string]map[string]any {
 	return map[string]map[string]any{
+		"postgres: majorVersion is 14":         {"image.tag": "14.1"},
+		"postgres: majorVersion is 19":         {"image.tag": "19.1"},
 		"resources.requests.ephemeral-storage": {"resources.limits.ephemeral-storage": "1Gi"},
 		"extraVolumes": {"extraVolumeMounts": []any{
 			map[string]any{"name": "client", "mountPath": "/etc/client"},

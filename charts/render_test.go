@@ -137,7 +137,9 @@ func render(in install) (*release, error) {
 		return nil, err
 	}
 	options := common.ReleaseOptions{Name: in.release, Namespace: namespace, Revision: 1, IsInstall: !in.upgrade, IsUpgrade: in.upgrade}
-	top, err := util.ToRenderValuesWithSchemaValidation(loaded, values, options, nil, in.valid)
+	kinds := common.DefaultCapabilities.Copy()
+	kinds.APIVersions = append(slices.Clone(kinds.APIVersions), "postgresql.cnpg.io/v1")
+	top, err := util.ToRenderValuesWithSchemaValidation(loaded, values, options, kinds, in.valid)
 	if err != nil {
 		return nil, err
 	}

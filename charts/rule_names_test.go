@@ -32,7 +32,8 @@ func invalidNames(r *release) []string {
 		for _, why := range valid(o.meta().GetName()) {
 			faults = append(faults, fmt.Sprintf("%s: %s", o, why))
 		}
-		if o.meta().GetNamespace() != namespace {
+		isOfListedNamespace := o.kind() == "RoleBinding" && strings.HasSuffix(o.meta().GetName(), "operator-workspaces")
+		if o.meta().GetNamespace() != namespace && !isOfListedNamespace {
 			faults = append(faults, fmt.Sprintf("%s: is in namespace %s, not in the release's", o, o.meta().GetNamespace()))
 		}
 		faults = append(faults, invalidLabels(o.String(), o.meta().GetLabels())...)

@@ -39,8 +39,8 @@ func brokenReferences(r *release) []string {
 		}
 	})
 	for _, b := range all[*rbacv1.RoleBinding](r) {
-		if _, found := named[*rbacv1.Role](r, b.RoleRef.Name); !found {
-			faults = append(faults, fmt.Sprintf("RoleBinding %s: there is no Role %s", b.Name, b.RoleRef.Name))
+		if role := b.RoleRef.Kind + " " + b.RoleRef.Name; rights(r)[role] == nil {
+			faults = append(faults, fmt.Sprintf("RoleBinding %s: there is no %s", b.Name, role))
 		}
 		faults = append(faults, strangers(r, "RoleBinding "+b.Name, b.Subjects)...)
 	}

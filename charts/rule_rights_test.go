@@ -100,3 +100,30 @@ func TestTheOperatorIsGivenItsOwnRightsOnly(t *testing.T) {
 		t.Errorf("got %q, want %q", given, want)
 	}
 }
+
+func TestAConfinedOperatorReadsNoSecretAndWritesOnlyOurKindsElsewhere(t *testing.T) {
+	t.Parallel()
+	r := rendered(t, install{chart: Operator, release: Operator, values: parsed(t, "namespaces={a,b}"), offline: true})
+	roles := rights(r)
+	for _, b := range all[*rbacv1.ClusterRoleBinding](r) {
+		for _, rule := range roles["ClusterRole "+b.RoleRef.Name] {
+			writes := slices.ContainsFunc(rule.Verbs, func(verb string) bool {
+				return !slices.Contains([]string{"get", "list", "watch"}, verb)
+			})
+			ours := slices.Equal(rule.APIGroups, []string{"noteworks.dev"}) ||
+				slices.Equal(rule.Resources, []string{"events"})
+			if slices.Contains(rule.Resources, "secrets") || writes && !ours {
+				t.Errorf("in all namespaces, it has %+v", rule)
+			}
+		}
+	}
+	var bound []string
+	for _, b := range all[*rbacv1.RoleBinding](r) {
+		if b.RoleRef.Kind == "ClusterRole" {
+			bound = append(bound, b.Namespace)
+		}
+	}
+	if want := []string{"a", "b", namespace}; !slices.Equal(bound, want) {
+		t.Errorf("it may work in %q, want %q", bound, want)
+	}
+}

@@ -7,7 +7,6 @@ import (
 
 	"helm.sh/helm/v4/pkg/chart/common"
 	"helm.sh/helm/v4/pkg/chart/common/util"
-	appsv1 "k8s.io/api/apps/v1"
 )
 
 func TestAProbableMistakeInstallsWithAWarning(t *testing.T) {
@@ -21,7 +20,6 @@ func TestAProbableMistakeInstallsWithAWarning(t *testing.T) {
 		stacks + "user.smpt.host=x":                                       "stacks.values.user.smpt is no value",
 		stacks + "user.settings.SMPT_HOST=x":                              "user.settings.SMPT_HOST is no setting",
 		stacks + "postgres.image.tag=19.1":                                "names PostgreSQL 19",
-		"noteworks.postgres.image.tag=19.1":                               "names PostgreSQL 19",
 		"noteworks-operator.defaults.backup.schedule=0 24 * * *":          "has 24 where 0 to 23",
 		"noteworks-operator.defaults.backup.schedule=0 3 0 * *":           "has 0 where 1 to 31",
 		stacks + "postgres.image=postgres:18":                             "postgres.image should be a map",
@@ -56,15 +54,13 @@ func TestTheProfileDevKeepsTheAddressesOfAnIngress(t *testing.T) {
 	}
 }
 
-func TestARunningPostgreSQLKeepsItsMajorVersion(t *testing.T) {
+func TestPostgreSQLKeepsItsMajorVersionWithOrWithoutACluster(t *testing.T) {
 	t.Parallel()
-	upgrade := func(from, to string, ready int32) install {
-		first := rendered(t, install{values: parsed(t, "postgres.image.tag="+from)})
-		server, _ := named[*appsv1.StatefulSet](first, "noteworks-postgres")
-		server.Status.ReadyReplicas = ready
-		return install{values: parsed(t, "postgres.image.tag="+to), cluster: first.objects, upgrade: true}
+	for _, offline := range []bool{false, true} {
+		with := func(set string) install { return install{values: parsed(t, set), offline: offline} }
+		refused(t, with("postgres.image.tag=19.1"), "cannot open the data of 18")
+		refused(t, with("postgres.majorVersion=17"), "cannot open the data of 17")
+		rendered(t, with("postgres.image.tag=18.7-trixie"))
+		rendered(t, with("postgres.image.tag=19.1,postgres.majorVersion=19"))
 	}
-	refused(t, upgrade("18.4", "19.1", 1), "cannot open the data of 18")
-	rendered(t, upgrade("18.4", "18.7-trixie", 1))
-	rendered(t, upgrade("19.1", "18.7", 0))
 }

@@ -1,6 +1,6 @@
 // Command operator reconciles NoteWorkspaces. Environment variables configure it; package server
 // lists them. In the pods of backups, it runs the commands of package cli; in the charts' hooks,
-// may-uninstall, create-secrets and smoke-test.
+// the packages below hooks.
 package main
 
 import (
@@ -11,20 +11,23 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 	"syscall"
 
-	"noteworks.dev/operator/internal/smoke"
+	"noteworks.dev/operator/hooks/secrets"
+	"noteworks.dev/operator/hooks/smoke"
+	"noteworks.dev/operator/hooks/uninstall"
 	"noteworks.dev/operator/internal/transfer"
 	"noteworks.dev/operator/server"
 	"noteworks.dev/services/noteworks/cli"
 )
 
-// Arguments with which the charts' hooks run the program.
-const (
-	mayUninstall  = "may-uninstall"
-	createSecrets = "create-secrets"
-	smokeTest     = "smoke-test"
-)
+// hooks returns the charts' hooks by their argument.
+func hooks() map[string]func(ctx context.Context, getenv func(string) string, out io.Writer) error {
+	return map[string]func(context.Context, func(string) string, io.Writer) error{
+		"may-uninstall": uninstall.Run, "create-secrets": secrets.Run, "smoke-test": smoke.Run,
+	}
+}
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -37,14 +40,8 @@ func main() {
 		return
 	}
 	run := func() error { return server.Main(ctx, os.Environ(), os.Stdout) }
-	if len(os.Args) == 2 && os.Args[1] == mayUninstall {
-		run = func() error { return server.MayUninstall(ctx) }
-	}
-	if len(os.Args) == 2 && os.Args[1] == createSecrets {
-		run = func() error { return server.CreateSecrets(ctx, os.Getenv, os.Stdout) }
-	}
-	if len(os.Args) == 2 && os.Args[1] == smokeTest {
-		run = func() error { return smoke.Run(ctx, os.Getenv, os.Stdout) }
+	if hook := hooks()[strings.Join(os.Args[1:], " ")]; hook != nil {
+		run = func() error { return hook(ctx, os.Getenv, os.Stdout) }
 	}
 	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, "operator:", err)

@@ -4,7 +4,7 @@ Secrets. Each chart describes its own as a list of {name, type, labels, annotati
 Where the chart can ask the cluster (Helm, Flux, the operator), it renders them with the values that
 the cluster has, or new ones. Where it cannot (helm template, Argo CD), each password is only a
 reference such as ${noteworks-nats-user/password}, and a Job creates the Secrets: see the Go package
-operator/internal/secrets. So a rendering without a cluster is always the same, and contains no password.
+operator/hooks/secrets. So a rendering without a cluster is always the same, and contains no password.
 */}}
 
 {{/* "true" if there is a cluster: it answers with a list even if that is empty, or the namespace is

@@ -32,6 +32,7 @@ global:
   monitoring:
     serviceMonitor: false
     prometheusRules: false
+    runbooks: ""
     labels: {}
 
 # Replaces <release>-noteworks-operator in the names of all objects; nameOverride replaces only the
@@ -54,6 +55,13 @@ imagePullSecrets: []
 
 # Number of pods. One works, the others stand by.
 replicas: 1
+
+# Confines the operator: workspaces may be only in these namespaces, in its own and in the platform's. Elsewhere it
+# reads no Secrets, and changes only Noteworks' own kinds and events. Default: all namespaces.
+# A workspace in another namespace takes no slug or host. One whose namespace is taken off the list is closed; it
+# keeps its slug, its host and its pods, and opens when the namespace is listed again. Take a deleted namespace off
+# the list.
+namespaces: []
 
 # The stack for shared workspaces: a release of the chart noteworks in which user.rpc.callers.operator
 # and note.rpc.callers.operator are <namespace>/<service account> of this one. With global.oneRelease,
@@ -100,6 +108,7 @@ stacks:
   values: {}
   upgrade:
     # How many stacks are upgraded at the same time.
+    # The operator does not revert changes to a stack that waits. The ConfigMap <slug>-nw-stack lists its objects.
     atOnce: 3
     # An upgrade that takes longer has failed, and the other upgrades wait.
     timeout: 10m

@@ -61,7 +61,7 @@ noteworks:
     replicas: 3
     resources:
       limits:
-        memory: 512Mi
+        memory: 960Mi
       requests:
         cpu: 250m
         memory: 128Mi

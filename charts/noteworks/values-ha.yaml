@@ -23,7 +23,7 @@ note:
   drain: {delaySeconds: 35}
   resources:
     requests: {cpu: 250m, memory: 128Mi}
-    limits: {memory: 512Mi}
+    limits: {memory: 960Mi}
 gateway:
   replicas: 3
   autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 10}

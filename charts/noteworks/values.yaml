@@ -7,6 +7,7 @@
 global:
   # Registry and path of Noteworks' own images, such as registry.example.org/team. A published
   # chart has its own registry here. From a checkout, set this or loadedImages.
+  # Without either, the images are never pulled, because docker.io/noteworks does not belong to this project.
   imageRegistry: ""
   # Registry and path of the images of PostgreSQL, NATS and Jaeger, such as mirror.example.org/hub.
   imageMirror: ""
@@ -32,10 +33,12 @@ global:
   trustedProxies: []
   # Your ConfigMap with certificate authorities, as PEM under any keys. The services trust them besides
   # the public ones: for the identity provider, mail, buckets, the database, NATS and the collector.
+  # Pods read it when they start.
   trustedCAs: ""
   # true: pods name no user and group ids, because the cluster assigns them, as OpenShift does.
   assignedIDs: false
   # For all pods, also those of hooks and Jobs. A component's values with these names add to them.
+  # A component's priority class and each kind of its affinity replace the global one.
   podLabels: {}
   podAnnotations: {}
   nodeSelector: {}
@@ -43,8 +46,11 @@ global:
   affinity: {}
   priorityClassName: ""
   # The proxy for HTTPS to buckets, identity providers and push services. Webhooks never use it.
+  # Neither do plain HTTP, the documents of OAuth clients, or calls to other services and the collector.
   outboundProxy:
     # Such as http://proxy.example.org:3128.
+    # It cannot have a password, because teams can read it in their stacks. For such a proxy, put HTTPS_PROXY into
+    # extraEnv and into the Secret of the operator's backup.bucket, and allow its port in the network policies.
     url: ""
     # Hosts, domains and networks that are reached directly, besides .svc and .cluster.local.
     except: []
@@ -71,6 +77,7 @@ global:
     # Maximum size of each of the three streams on each server. nats.persistence.size must be more
     # than three times as large. Processed events are trimmed from half of it on. It fills up only
     # while a consumer is stuck; new events, of about 1 kB each, then wait in the outboxes.
+    # If NATS refuses a new size or number of replicas, the service logs that, and applies it when NATS allows it.
     streamSize: 1Gi
   # Objects for the Prometheus Operator and Grafana's sidecar, which must be installed.
   monitoring:
@@ -78,12 +85,18 @@ global:
     serviceMonitor: false
     # Alerts.
     prometheusRules: false
+    # The address above docs/operate/alerts.md in the links of alerts. Default: the chart's home, which a release
+    # sets to its tag.
+    runbooks: ""
     # A ConfigMap with the dashboard.
     grafanaDashboard: false
     # Labels of the monitors and alerts. kube-prometheus-stack needs {release: <its release>}.
     labels: {}
 
 # The Job that creates the Secrets if the chart is rendered without a cluster. It runs the operator's image.
+# It creates the missing ones, and never replaces one. Its service account may create Secrets in the namespace, and
+# read and change only those of the release. There is no Job if you provide all Secrets, unless CloudNativePG or
+# several NATS servers need copies in their formats.
 secretsJob:
   # false in the chart noteworks-platform, which renders the Job itself, with noteworks-operator.image.
   enabled: true

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"os"
 	"runtime"
@@ -20,6 +21,7 @@ import (
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/services/telemetry"
 )
 
 // counting counts the operator's writes to the API server.
@@ -41,7 +43,7 @@ func (w *world) runCounted() (writes *atomic.Int64, stop func()) {
 	writes = &atomic.Int64{}
 	cluster := w.As("system:serviceaccount:" + home + ":" + account)
 	cluster.Wrap(func(next http.RoundTripper) http.RoundTripper { return counting{next, writes} })
-	s, err := New(w.Context(), w.cfg, cluster, newLog(&strings.Builder{}, 12))
+	s, err := New(w.cfg, cluster, slog.New(slog.DiscardHandler), telemetry.Discard().Tracers)
 	w.must(err)
 	ctx, cancel := context.WithCancel(w.Context())
 	ended := make(chan error, 1)

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log/slog"
 	"maps"
 	"net"
 	"net/url"
@@ -24,12 +23,15 @@ import (
 )
 
 // Config are the operator's settings, which come from environment variables. An empty variable
-// counts as unset.
+// counts as unset. Package telemetry reads those of logs and traces.
 type Config struct {
 	// The operator's own identity: its tokens are for this service account, and its lease is in
 	// this namespace.
 	Namespace      string `env:"OPERATOR_NAMESPACE,required" should:"the namespace that the operator runs in"`
 	ServiceAccount string `env:"OPERATOR_SERVICE_ACCOUNT,required" should:"the name of the operator's service account"`
+
+	// The namespaces in which workspaces may be, besides that one and the platform's. Default: all.
+	Namespaces []string `env:"NAMESPACES" should:"names of namespaces, separated by commas"`
 
 	// The platform: the Helm release whose stack the shared workspaces use.
 	PlatformRelease   string `env:"PLATFORM_RELEASE,required" should:"the name of the platform's Helm release, such as noteworks"`
@@ -76,11 +78,8 @@ type Config struct {
 	Workers         int           `env:"WORKERS" envDefault:"8" should:"a whole number, at least 1"`
 	DeletionTimeout time.Duration `env:"DELETION_TIMEOUT" envDefault:"10m" should:"a duration above 0, such as 10m"`
 
-	MetricsAddr    string     `env:"METRICS_ADDR" envDefault:":8083" should:"an address such as :8083"`
-	LeaderElection bool       `env:"LEADER_ELECTION" envDefault:"true" should:"true or false"`
-	LogLevel       slog.Level `env:"LOG_LEVEL" envDefault:"INFO" should:"DEBUG, INFO, WARN or ERROR"`
-
-	Tracing Tracing
+	MetricsAddr    string `env:"METRICS_ADDR" envDefault:":8083" should:"an address such as :8083"`
+	LeaderElection bool   `env:"LEADER_ELECTION" envDefault:"true" should:"true or false"`
 }
 
 // noSchedule is the DefaultSchedule for no backups. An empty variable would count as unset.
@@ -155,6 +154,7 @@ func (c *Config) validate() []error {
 	}
 	domain := regexp.MustCompile(`^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$`)
 	check(domain.MatchString(c.BaseDomain), "BASE_DOMAIN")
+	check(!slices.ContainsFunc(c.Namespaces, func(name string) bool { return !domain.MatchString(name) }), "NAMESPACES")
 	check(slices.Contains([]string{"http", "https"}, c.PublicScheme), "PUBLIC_SCHEME")
 	check(c.PublicPort >= 0 && c.PublicPort <= 65535, "PUBLIC_PORT")
 	check(slices.Contains([]string{route.None, route.HTTP, route.Ingress}, c.RouteKind), "ROUTE_KIND")
@@ -178,7 +178,7 @@ func (c *Config) validate() []error {
 	if c.RouteKind == route.HTTP && len(c.RouteParentRefs) == 0 {
 		all = append(all, wrong("ROUTE_PARENT_REFS", "is not set, but ROUTE_KIND is httproute"))
 	}
-	return append(all, c.Tracing.validate()...)
+	return all
 }
 
 func isURL(s string) bool {
@@ -188,11 +188,9 @@ func isURL(s string) bool {
 
 // wrong returns an error that says what the setting should be.
 func wrong(name, problem string) error {
-	for _, t := range []reflect.Type{reflect.TypeFor[Config](), reflect.TypeFor[Tracing]()} {
-		for f := range t.Fields() {
-			if settingOf(f) == name {
-				return fmt.Errorf("%s %s; it should be %s", name, problem, f.Tag.Get("should"))
-			}
+	for f := range reflect.TypeFor[Config]().Fields() {
+		if settingOf(f) == name {
+			return fmt.Errorf("%s %s; it should be %s", name, problem, f.Tag.Get("should"))
 		}
 	}
 	return fmt.Errorf("%s %s", name, problem)
@@ -209,21 +207,14 @@ func named(err error) error {
 	if !errors.As(err, &parse) {
 		return err
 	}
-	for _, t := range []reflect.Type{reflect.TypeFor[Config](), reflect.TypeFor[Tracing]()} {
-		if f, found := t.FieldByName(parse.Name); found {
-			return wrong(settingOf(f), "is not valid")
-		}
+	if f, found := reflect.TypeFor[Config]().FieldByName(parse.Name); found {
+		return wrong(settingOf(f), "is not valid")
 	}
 	return fmt.Errorf("the setting of %s is not valid", parse.Name)
 }
 
 func settingOf(f reflect.StructField) string {
-	name := f.Tag.Get("env")
-	for i, c := range name {
-		if c == ',' {
-			return name[:i]
-		}
-	}
+	name, _, _ := strings.Cut(f.Tag.Get("env"), ",")
 	return name
 }
 

@@ -52,13 +52,7 @@ func TestAWrongSettingIsNamedWithWhatItShouldBe(t *testing.T) {
 		{"METRICS_ADDR=8083", "an address such as :8083"},
 		{"LEADER_ELECTION=secret", "true or false"},
 		{"REHEARSAL=secret", "true or false"},
-		{"LOG_LEVEL=secret", "DEBUG, INFO, WARN or ERROR"},
 		{"PLATFORM_RPC_URL=secret", "URL"},
-		{"OTEL_TRACES_EXPORTER=secret", "otlp or none"},
-		{"OTEL_EXPORTER_OTLP_ENDPOINT=secret", "a URL such as"},
-		{"OTEL_TRACES_SAMPLER=secret", "always_on"},
-		{"OTEL_TRACES_SAMPLER_ARG=2", "from 0 to 1"},
-		{"OTEL_RESOURCE_ATTRIBUTES=secret", "key=value"},
 	} {
 		t.Run(c.setting, func(t *testing.T) {
 			t.Parallel()
@@ -79,8 +73,11 @@ func TestAWrongSettingIsNamedWithWhatItShouldBe(t *testing.T) {
 
 func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 	t.Parallel()
-	_, err := Load([]string{"LOG_LEVEL=loud"})
-	for _, name := range []string{"OPERATOR_NAMESPACE", "OPERATOR_SERVICE_ACCOUNT", "PLATFORM_RELEASE", "PLATFORM_NAMESPACE", "BASE_DOMAIN", "LOG_LEVEL"} {
+	_, err := Load([]string{"REHEARSAL=maybe"})
+	for _, name := range []string{
+		"OPERATOR_NAMESPACE", "OPERATOR_SERVICE_ACCOUNT", "PLATFORM_RELEASE", "PLATFORM_NAMESPACE", "BASE_DOMAIN",
+		"REHEARSAL",
+	} {
 		if err == nil || !strings.Contains(err.Error(), name) {
 			t.Errorf("%s is missing in: %v", name, err)
 		}

@@ -10,9 +10,11 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/caarlos0/env/v11"
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+	"go.opentelemetry.io/otel/trace"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -35,6 +37,7 @@ import (
 	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/transfer"
+	"noteworks.dev/services/telemetry"
 )
 
 const (
@@ -47,19 +50,31 @@ const (
 )
 
 // Main runs the operator with the settings in environ, in the cluster of its pod or of KUBECONFIG.
-func Main(ctx context.Context, environ []string, logs io.Writer) error {
+func Main(ctx context.Context, environ []string, logs io.Writer) (err error) {
 	cfg, err := Load(environ)
 	if err != nil {
 		return err
 	}
+	given := env.ToMap(environ)
+	lookup := func(name string) (string, bool) { return given[name], given[name] != "" }
+	tel, err := telemetry.New(ctx, "operator", lookup, logs)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		// The last spans are not worth a longer wait.
+		flushing, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+		defer cancel()
+		err = errors.Join(err, tel.Shutdown(flushing))
+	}()
 	cluster, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("the cluster: %w", err)
 	}
-	log := newLog(logs, cfg.LogLevel)
+	log := slog.New(quiet{tel.Log.Handler()})
 	ctrl.SetLogger(logr.FromSlogHandler(log.Handler()))
 	klog.SetLogger(logr.FromSlogHandler(log.Handler()))
-	s, err := New(ctx, cfg, cluster, log)
+	s, err := New(cfg, cluster, log, tel.Tracers)
 	if err != nil {
 		return err
 	}
@@ -67,18 +82,11 @@ func Main(ctx context.Context, environ []string, logs io.Writer) error {
 }
 
 // Server is the operator.
-type Server struct {
-	manager manager.Manager
-	stop    []func(context.Context) error
-}
+type Server struct{ manager manager.Manager }
 
 // New builds the operator. It asks the cluster only for its kinds.
-func New(ctx context.Context, cfg Config, cluster *rest.Config, log *slog.Logger) (*Server, error) {
-	tracers, err := cfg.Tracing.start(ctx, version(cfg))
-	if err != nil {
-		return nil, err
-	}
-	s := &Server{stop: []func(context.Context) error{tracers.Shutdown}}
+func New(cfg Config, cluster *rest.Config, log *slog.Logger, tracers trace.TracerProvider) (s *Server, err error) {
+	s = &Server{}
 	if s.manager, err = newManager(cfg, cluster, log); err != nil {
 		return nil, fmt.Errorf("operator: %w", err)
 	}
@@ -141,15 +149,7 @@ func hasBackups(mgr manager.Manager) (bool, error) {
 }
 
 // Run serves until ctx ends, and then finishes the work in progress.
-func (s *Server) Run(ctx context.Context) error {
-	err := s.manager.Start(ctx)
-	flushing, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second) // the last spans are not worth a longer wait
-	defer cancel()
-	for _, stop := range s.stop {
-		err = errors.Join(err, stop(flushing))
-	}
-	return err
-}
+func (s *Server) Run(ctx context.Context) error { return s.manager.Start(ctx) }
 
 func newManager(cfg Config, cluster *rest.Config, log *slog.Logger) (manager.Manager, error) {
 	scheme := runtime.NewScheme()
@@ -214,6 +214,7 @@ func (c *Config) controller() controller.Config {
 		PlatformRelease:   c.PlatformRelease,
 		Operator:          c.Namespace + "/" + c.ServiceAccount,
 		Namespace:         c.Namespace,
+		Namespaces:        c.Namespaces,
 		BackupStore:       c.BackupStore,
 		Rehearsal:         c.Rehearsal,
 		DefaultSignUp:     v1alpha1.SignUp(c.DefaultSignUp),

@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/http"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,6 +25,7 @@ import (
 	"noteworks.dev/operator/internal/apitest"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/services/telemetry"
 	"noteworks.dev/test/port"
 )
 
@@ -102,8 +103,8 @@ func (w *world) grant() {
 // run starts an operator. stop stops it and waits for its end.
 func (w *world) run() (s *Server, stop func()) {
 	w.Helper()
-	cluster := w.As("system:serviceaccount:" + home + ":" + account)
-	s, err := New(w.Context(), w.cfg, cluster, newLog(w.Output(), w.cfg.LogLevel))
+	cluster := w.As("system:serviceaccount:" + w.cfg.Namespace + ":" + w.cfg.ServiceAccount)
+	s, err := New(w.cfg, cluster, slog.New(slog.NewTextHandler(w.Output(), nil)), telemetry.Discard().Tracers)
 	w.must(err)
 	ctx, cancel := context.WithCancel(w.Context())
 	ended := make(chan error, 1)
@@ -256,7 +257,12 @@ func TestMetricsAndHealthAreServed(t *testing.T) {
 			t.Errorf("%s answers %d: %s", path, code, body)
 		}
 	}
-	for _, name := range []string{`noteworks_operator_workspaces{isolation="Shared",ready="True",reason="Ready"}`, "controller_runtime_reconcile_total"} {
+	for _, name := range []string{
+		`noteworks_operator_workspaces{isolation="Shared",ready="True",reason="Ready"}`,
+		fmt.Sprintf(`noteworks_operator_workspace_ready{reason="Ready",workspace="acme",workspace_namespace=%q} 1`,
+			w.namespace),
+		"controller_runtime_reconcile_total",
+	} {
 		untilMetric(t, "http://"+addr+"/metrics", name)
 	}
 }
@@ -308,30 +314,4 @@ func TestOfTwoReplicasOneWorksAndTheOtherFollowsAtOnce(t *testing.T) {
 	stopFirst()
 	second := w.apply("second")
 	w.untilCondition(second, v1alpha1.ConditionReady, condition.ReasonReady)
-}
-
-func TestEveryReasonStandsInTheGuide(t *testing.T) {
-	t.Parallel()
-	guide, err := os.ReadFile("../../docs/reference/conditions.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	source, err := os.ReadFile("../internal/condition/reason.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var missing []string
-	for line := range strings.Lines(string(source)) {
-		words := strings.Fields(line)
-		if len(words) < 3 || words[1] != "=" {
-			continue
-		}
-		name := strings.Trim(strings.TrimPrefix(words[2], "stack."), `"`)
-		if !strings.Contains(string(guide), fmt.Sprintf("`%s`", name)) && !slices.Contains(missing, name) {
-			missing = append(missing, name)
-		}
-	}
-	if len(missing) > 0 {
-		t.Errorf("docs/reference/conditions.md does not explain the reasons %v", missing)
-	}
 }

@@ -979,7 +979,7 @@ spec:
             [''www'',''api'',''admin'',''app'',''auth'',''login'',''static'',''assets'',''cdn'',''mail'',''smtp'',''ftp'',''ns'',''ns1'',''ns2'',''live'',''status'',''health'',''metrics'',''internal'',''localhost'',''noteworks'',''operator'',''root'',''support'',''system'']
             || (has(self.spec.slug) ? self.spec.slug : self.metadata.name).startsWith(''xn--''))'
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
   - additionalPrinterColumns:
@@ -1931,6 +1931,6 @@ spec:
             [''www'',''api'',''admin'',''app'',''auth'',''login'',''static'',''assets'',''cdn'',''mail'',''smtp'',''ftp'',''ns'',''ns1'',''ns2'',''live'',''status'',''health'',''metrics'',''internal'',''localhost'',''noteworks'',''operator'',''root'',''support'',''system'']
             || (has(self.spec.slug) ? self.spec.slug : self.metadata.name).startsWith(''xn--''))'
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}

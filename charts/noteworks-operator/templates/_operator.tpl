@@ -12,6 +12,9 @@
 {{- $tracing := $global.tracing | default dict -}}
 OPERATOR_NAMESPACE: {{ .Release.Namespace }}
 OPERATOR_SERVICE_ACCOUNT: {{ include "kit.serviceAccountName" . }}
+{{- with .Values.namespaces }}
+NAMESPACES: {{ join "," . | quote }}
+{{- end }}
 PLATFORM_RELEASE: {{ include "operator.platformRelease" . }}
 PLATFORM_NAMESPACE: {{ include "operator.platformNamespace" . }}
 PLATFORM_RPC_AUDIENCE: {{ .Values.platform.audience | quote }}
@@ -76,6 +79,11 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{- $tracing := set (deepCopy .Values.global.tracing) "endpoint" (include "operator.tracingEndpoint" .) -}}
 {{- $values = mergeOverwrite (dict "global" (dict "tracing" $tracing)) $values -}}
 {{- end -}}
+{{- /* The operator's own copy of the charts does not know the release's address. */ -}}
+{{- if contains "prometheusRules: true" (toYaml $values) -}}
+{{- $runbooks := (.Values.global.monitoring).runbooks | default .Chart.Home -}}
+{{- $values = mergeOverwrite (dict "global" (dict "monitoring" (dict "runbooks" $runbooks))) $values -}}
+{{- end -}}
 {{- with $values }}{{ toYaml . }}{{ end -}}
 {{- end -}}
 
@@ -92,6 +100,30 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{- $tracing.endpoint | default (printf "http://%s-jaeger.%s:4318" $release (include "operator.platformNamespace" .)) -}}
 {{- end -}}
 
+{{/* What a confined operator may do in all namespaces. Its cache reads all of them, because it would never fill if
+one namespace refused it. */}}
+{{- define "operator.confinedRules" -}}
+{{- $rules := list -}}
+{{- range include "operator.clusterRules" . | fromYamlArray -}}
+{{- if or (has "noteworks.dev" .apiGroups) (has "events" .resources) (has "namespaces" .resources) -}}
+{{- $rules = append $rules . -}}
+{{- else if has "watch" .verbs -}}
+{{- $rules = append $rules (set . "verbs" (list "get" "list" "watch")) -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $rules -}}
+{{- end -}}
+
+{{/* The listed namespaces that do not exist, so that Helm cannot bind in them. Without a cluster, it knows of none. */}}
+{{- define "operator.absentNamespaces" -}}
+{{- if and .Values.namespaces (lookup "v1" "Namespace" "" "kube-system") -}}
+{{- range without .Values.namespaces .Release.Namespace -}}
+{{- $found := lookup "v1" "Namespace" "" . -}}
+{{- if or (not $found) (dig "metadata" "deletionTimestamp" "" $found) }} {{ . }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Subjects of the role bindings. */}}
 {{- define "operator.subjects" -}}
 - kind: ServiceAccount
@@ -104,6 +136,9 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{- $keys := .Files.Get "files/keys.json" | fromJson -}}
 {{- include "kit.unknownKeys" (list .Values.settings $keys.settings "the operator's settings.") -}}
 {{- include "kit.stackWarnings" (list .Values.stacks.values $keys.stack "stacks.values.") -}}
+{{- with include "operator.absentNamespaces" . }}
+WARNING: the operator's value namespaces lists some that do not exist:{{ . }}. Once they do, run helm upgrade again.
+{{- end -}}
 {{- $schedule := ((.Values.defaults).backup).schedule | default "" -}}
 {{- range $i, $field := splitList " " $schedule -}}
 {{- $least := index (list 0 0 1 1 0) $i -}}

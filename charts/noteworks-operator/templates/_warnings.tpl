@@ -38,14 +38,15 @@ WARNING: {{ $path }}{{ $key }} is no setting of this program, and has no effect.
 {{- end -}}
 {{- end -}}
 {{- $postgres := include "kit.mapAt" (list $values "postgres") | fromYaml -}}
-{{- $major := get (include "kit.mapAt" (list $postgres "image") | fromYaml) "tag" | toString | regexFind "^[0-9]+" -}}
-{{- if and $major (ne $major "18") }}
-WARNING: {{ $path }}postgres.image.tag names PostgreSQL {{ $major }}, but the chart is for 18. A server cannot open the data of another major version.
+{{- $named := get (include "kit.mapAt" (list $postgres "image") | fromYaml) "tag" | toString | regexFind "^[0-9]+" -}}
+{{- $major := get $postgres "majorVersion" | default 18 | toString -}}
+{{- if and $path $named (ne $named $major) }}
+WARNING: {{ $path }}postgres.image.tag names PostgreSQL {{ $named }}, which cannot open the data of {{ $major }}. Dedicated stacks become StackInvalid with it.
 {{- end -}}
 {{- $mirror := get (include "kit.mapAt" (list $values "global") | fromYaml) "imageMirror" -}}
 {{- $image := get (include "kit.mapAt" (list $postgres "cloudnativepg") | fromYaml) "imageName" -}}
 {{- if and $mirror (eq (get $postgres "mode" | toString) "cloudnativepg") (not $image) }}
-WARNING: CloudNativePG chooses its own image, whatever global.imageMirror says. Set {{ $path }}postgres.cloudnativepg.imageName to the one in your mirror.
+WARNING: CloudNativePG's image is not from docker.io, so global.imageMirror does not apply to it. Set {{ $path }}postgres.cloudnativepg.imageName to the one in your mirror.
 {{- end -}}
 {{- end -}}
 

@@ -1,6 +1,6 @@
 {{- if .Values.global.monitoring.prometheusRules }}
 {{- $this := printf "namespace=%q,stack=%q" .Release.Namespace .Release.Name }}
-{{- $runbook := printf "%s/docs/operate/alerts.md#" .Chart.Home }}
+{{- $runbook := printf "%s/docs/operate/alerts.md#" (.Values.global.monitoring.runbooks | default .Chart.Home | trimSuffix "/") }}
 # docs/operate/alerts.md explains each alert and what to do.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -21,31 +21,31 @@ spec:
             summary: {{ `"The operator fails to reconcile"` }}
             description: {{ `"The controller {{ $labels.controller }} failed {{ $value | humanize }} times in 15 minutes. Recent changes of workspaces may not have been applied. The operator's log has the errors."` }}
             runbook_url: {{ $runbook }}noteworksreconcilefails
-        # Not ready="False", because a workspace stays Unknown if the operator cannot write its
-        # status.
+        {{- $each := "namespace, stack, job, workspace_namespace, workspace" }}
+        {{- $workspace := "{{ $labels.workspace_namespace }}/{{ $labels.workspace }}" }}
         - alert: NoteworksWorkspacesNotReady
-          expr: sum by (namespace, stack, job, reason) (noteworks_operator_workspaces{ {{- $this -}} ,ready!="True",reason!="Suspended"}) > 0
+          expr: min by ({{ $each }}, reason) (noteworks_operator_workspace_ready{ {{- $this -}} ,reason!="Suspended"}) == 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $value | humanize }} workspaces are not ready: {{ $labels.reason }}"` }}
-            description: {{ `"For 15 minutes, {{ $value | humanize }} workspaces have not been ready, for the reason {{ $labels.reason }}. Their status says what to do."` }}
+            summary: "The workspace {{ $workspace }} is not ready: {{ `{{ $labels.reason }}` }}"
+            description: "For 15 minutes, {{ $workspace }} has not been ready. Its status says what to do."
             runbook_url: {{ $runbook }}noteworksworkspacesnotready
         - alert: NoteworksDataMissing
-          expr: sum by (namespace, stack, job) (noteworks_operator_workspaces{ {{- $this -}} ,reason="DataMissing"}) > 0
+          expr: min by ({{ $each }}) (noteworks_operator_workspace_ready{ {{- $this -}} ,reason="DataMissing"}) == 0
           for: 1m
           labels: {severity: critical}
           annotations:
-            summary: {{ `"The data of {{ $value | humanize }} workspaces is missing"` }}
-            description: {{ `"A database does not have the data of {{ $value | humanize }} workspaces, so they are closed. Their status names the newest archive and the next command."` }}
+            summary: "The data of the workspace {{ $workspace }} is missing"
+            description: "A database does not have the data of {{ $workspace }}, so it is closed. Its status names the newest archive and the next command."
             runbook_url: {{ $runbook }}noteworksdatamissing
         - alert: NoteworksBackupsMissing
-          expr: sum by (namespace, stack, job, reason) (noteworks_operator_backups{ {{- $this -}} ,backed_up="False"}) > 0
+          expr: min by ({{ $each }}, reason) (noteworks_operator_workspace_backed_up{ {{- $this -}} }) == 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $value | humanize }} workspaces have no recent backup: {{ $labels.reason }}"` }}
-            description: {{ `"The last backup of {{ $value | humanize }} workspaces is older than their schedule allows, for the reason {{ $labels.reason }}. Their condition BackedUp says what to do."` }}
+            summary: "The workspace {{ $workspace }} has no recent backup: {{ `{{ $labels.reason }}` }}"
+            description: "The last backup of {{ $workspace }} is older than its schedule allows. Its condition BackedUp says what to do."
             runbook_url: {{ $runbook }}noteworksbackupsmissing
         # The kubelet measures a volume only while a Job has mounted it.
         {{- $claim := .Values.backup.volume.existingClaim | default (printf "%s-backups" (include "kit.fullname" .)) }}

@@ -6,7 +6,39 @@ metadata:
   labels:
     {{- include "kit.labels" . | nindent 4 }}
 rules:
+{{- if .Values.namespaces }}
+{{ include "operator.confinedRules" . }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ include "kit.fullname" . }}-workspaces
+  labels:
+    {{- include "kit.labels" . | nindent 4 }}
+rules:
+{{- end }}
 {{ include "operator.clusterRules" . }}
+{{- if .Values.namespaces }}
+{{- $absent := include "operator.absentNamespaces" . | splitList " " }}
+{{- range concat .Values.namespaces (list .Release.Namespace (include "operator.platformNamespace" .)) | uniq }}
+{{- if not (has . $absent) }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ include "kit.fullname" $ }}-workspaces
+  namespace: {{ . | quote }}
+  labels:
+    {{- include "kit.labels" $ | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ include "kit.fullname" $ }}-workspaces
+subjects:
+  {{- include "operator.subjects" $ | nindent 2 }}
+{{- end }}
+{{- end }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -1,4 +1,4 @@
-{{- /* `helm test`: see the Go package operator/internal/smoke. */ -}}
+{{- /* `helm test`: see the Go package operator/hooks/smoke. */ -}}
 {{- $operator := get .Subcharts "noteworks-operator" }}
 {{- $gateway := .Subcharts.noteworks.Subcharts.gateway }}
 {{- $name := printf "%s-helm-test" .Release.Name }}

@@ -1,6 +1,6 @@
 {{- if .Values.global.monitoring.prometheusRules }}
 {{- $this := printf "namespace=%q,stack=%q" .Release.Namespace .Release.Name }}
-{{- $runbook := printf "%s/docs/operate/alerts.md#" .Chart.Home }}
+{{- $runbook := printf "%s/docs/operate/alerts.md#" (.Values.global.monitoring.runbooks | default .Chart.Home | trimSuffix "/") }}
 # docs/operate/alerts.md explains each alert and what to do; docs/reference/metrics.md lists the metrics.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 )
@@ -123,4 +125,13 @@ func (d *Dedicated) Database() string {
 		return "CloudNativePG (profile ha)"
 	}
 	return "a single PostgreSQL (profile dev or small)"
+}
+
+// PausedAnnotation, with any value but "false", keeps the operator from changing the objects of a dedicated stack.
+const PausedAnnotation = "noteworks.dev/paused"
+
+// IsPaused reports whether w has that annotation. A deletion ends the pause, because its last backup needs the pods.
+func (w *NoteWorkspace) IsPaused() bool {
+	value, has := w.Annotations[PausedAnnotation]
+	return has && !strings.EqualFold(value, "false") && w.DeletionTimestamp == nil
 }

@@ -88,6 +88,8 @@ const (
 	ConditionBackedUp   = "BackedUp"
 	// ConditionDegraded is present only while it is true: the workspace works, but not all of it.
 	ConditionDegraded = "Degraded"
+	// Paused exists only while PausedAnnotation is in effect.
+	ConditionPaused = "Paused"
 	// Reconciling and Stalled tell tools such as Flux and Helm whether to wait for Ready or to give up.
 	// Each exists only while it is true.
 	ConditionReconciling = "Reconciling"

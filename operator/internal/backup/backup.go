@@ -1,5 +1,14 @@
 // Package backup schedules a workspace's NoteWorkspaceBackups, turns each into one archive, and lists the archives
 // in the workspace's status. Package transfer runs the Jobs.
+//
+// The time of a nightly backup comes from the slug. Its archives are named <time>-nightly.zip, and it deletes no
+// others. status.archives has at least the newest 60 archives. Each backup refreshes that list, and a separate Job
+// does so when the workspace is new, has moved, was recovered or lacks its data, and when the storage changes.
+//
+// An operator without records lists the storage once before it creates a workspace, and again when its URL changes.
+// For 24 hours, a workspace with its own bucket also waits until that has been listed. A deletion with Delete or
+// BackUpAndDelete writes the file "deleted" into the folder, so that a new cluster does not expect the data. If the
+// storage is down, the deletion goes on without that file after two minutes.
 package backup
 
 import (
@@ -126,6 +135,8 @@ func (r *Reconciler) run(
 		return failed("there is no NoteWorkspace " + b.Spec.Workspace + " in this namespace"), nil
 	case err != nil:
 		return transfer.State{}, err
+	case condition.Of(ws, v1alpha1.ConditionRegistered).Reason == condition.ReasonNamespaceNotAllowed:
+		return transfer.State{Blocked: true, Message: "the operator may not work in this namespace"}, nil
 	// One that has begun goes on. After a pause, it could overwrite its archive with other data.
 	// The schedule begins the first one before the workspace's status is written, so that is no problem yet.
 	case status.Archive == "" && !isServed(ws):

@@ -44,7 +44,7 @@ var ErrOwned = errors.New("another NoteWorkspace has the record")
 func (c Claims) Take(
 	ctx context.Context, ws *v1alpha1.NoteWorkspace, rec *record.Record, platform health.Health,
 ) error {
-	if rec.Exists() && ws.DeletionTimestamp != nil {
+	if rec.Stage() != record.Unrecorded && ws.DeletionTimestamp != nil {
 		return ErrOwned // it must not delete data that it never had
 	}
 	if rec.Owner.UID != "" {
@@ -52,15 +52,17 @@ func (c Claims) Take(
 			return err
 		}
 	}
-	if !rec.Known() {
+	switch rec.Stage() {
+	case record.Unrecorded, record.Claimed:
 		if err := c.locate(ctx, ws, rec, platform); err != nil {
 			return err
 		}
-	} else if !rec.Moving() {
+	case record.Settled:
 		rec.EndMove() // its failure belongs to a generation of the earlier object
-	} else if !rec.Switched() {
+	case record.Leaving:
 		// A dedicated stack lost its pods with that object, so the move begins again.
 		rec.AdvanceMove(v1alpha1.MoveCancelling, c.Now)
+	case record.Switched: // the move goes on
 	}
 	rec.Take(ws)
 	return nil
@@ -121,7 +123,7 @@ func (c Claims) locate(ctx context.Context, ws *v1alpha1.NoteWorkspace, rec *rec
 		return err
 	}
 	rec.Locate(plan.Locate(ws.Spec.Isolation, inPlatform, stackExists))
-	if rec.IsDedicated() && rec.Isolation != ws.Spec.Isolation && !rec.Exists() {
+	if rec.IsDedicated() && rec.Isolation != ws.Spec.Isolation && rec.Stage() == record.Unrecorded {
 		rec.Identify(stack.WorkspaceID(ws), "") // its settings are unknown, so an empty database is not a new one
 	}
 	return nil

@@ -2,127 +2,152 @@ package condition
 
 import "noteworks.dev/operator/internal/stack"
 
-// Reasons of conditions. docs/reference/conditions.md explains what to do about each.
+// Reasons of conditions. make generate copies their comments to docs/reference/conditions.md, and the
+// plugin prints them. "(Reconciling)" marks those of Ready that should pass by themselves.
 const (
-	// Ready: people can use the workspace.
+	// Both databases have the data, and people can write at `status.url`.
 	ReasonReady = "Ready"
-	// Suspended: spec.suspended is set. The workspace is closed and its data is kept.
+	// `spec.suspended` is set: the workspace is closed and keeps its data. `Ready` is false, `Registered` stays
+	// true.
 	ReasonSuspended = stack.Suspended
 
-	// SharedStack: the workspace uses the platform's stack.
+	// The operator is [confined](../operate/workspaces.md#confine-the-operator) to other namespaces. Add this
+	// one to its chart's value `namespaces`, and run `helm upgrade`.
+	ReasonNamespaceNotAllowed = stack.NamespaceNotAllowed
+	// The dedicated stack is [paused](../operate/workspaces.md#work-on-a-stack-by-hand). Remove the annotation
+	// `noteworks.dev/paused` to resume.
+	ReasonPaused = "Paused"
+
+	// The workspace uses the platform's stack.
 	ReasonSharedStack = "SharedStack"
-	// StackRefused: the API server rejects an object of the stack because of a quota, missing
-	// rights or a policy.
+	// The API server refuses an object. Check quotas, policies and the operator's RBAC permissions.
 	ReasonStackRefused = "StackRefused"
-	// StackUnavailable: a part of the dedicated stack is down.
+	// A part of the dedicated stack is down. The message names it, and what to do. (Reconciling)
 	ReasonStackUnavailable = "StackUnavailable"
-	// LiveUpdatesPaused: NATS is down, or events are not published. People can still open and save notes.
+	// NATS is down, or events have waited for half a minute to be published; the message says why. People can
+	// open and save notes, but do not see the changes of others, and search falls behind.
 	ReasonLiveUpdatesPaused = "LiveUpdatesPaused"
 
-	// Registered: the user service has the workspace with the values of the spec.
+	// The user service has the workspace as the spec says.
 	ReasonRegistered = "Registered"
-	// WaitingForStack: the stack is not ready yet.
+	// Registration follows when `StackReady` is true. (Reconciling)
 	ReasonWaitingForStack = "WaitingForStack"
-	// SlugTaken: another workspace has the slug, or the retained data of one in another namespace.
+	// Another workspace has this slug, or its retained data does. Choose another `spec.slug`, or have the other
+	// one deleted with `deletionPolicy: Delete`.
 	ReasonSlugTaken = stack.SlugTaken
-	// HostTaken: another workspace has the host.
+	// Another workspace has this `spec.host`.
 	ReasonHostTaken = "HostTaken"
-	// InvalidSpec: the user service rejects a field; the message names it.
+	// The user service refuses the field in the message.
 	ReasonInvalidSpec = "InvalidSpec"
-	// SecretMissing: the Secret with the identity provider's client secret does not exist, or lacks
-	// its key.
+	// Create the named Secret or key in the object's namespace.
 	ReasonSecretMissing = stack.SecretMissing
-	// OwnerSecretTaken: the Secret <name>-owner exists and was not created for this workspace's
-	// owner.
+	// The Secret `<name>-owner` has no password for this owner. Rename or delete it, and the operator creates
+	// one.
 	ReasonOwnerSecretTaken = "OwnerSecretTaken"
-	// OwnerSecretRefused: the API server rejects the Secret <name>-owner.
+	// The API server refuses the Secret. Check quotas and policies.
 	ReasonOwnerSecretRefused = "OwnerSecretRefused"
-	// PlatformUnavailable: a part of the platform is down, or the user service does not respond.
+	// A part of the platform is down, or its user service does not respond. The message names the part, and
+	// what to do. (Reconciling)
 	ReasonPlatformUnavailable = "PlatformUnavailable"
-	// PlatformNotFound: the user service's Service does not exist; usually the platform is not
-	// installed.
+	// The Service of the platform's user service does not exist. Check that the platform is installed, and
+	// `platform.release` and `platform.namespace` of the operator's chart. (Reconciling)
 	ReasonPlatformNotFound = "PlatformNotFound"
-	// PlatformFailed: the user service responds with an internal error.
+	// The user service responds with an internal error; read its log. Or it refuses a second workspace without
+	// [row-level security](../operate/postgresql.md#row-level-security), and the message has the cure.
+	// (Reconciling)
 	ReasonPlatformFailed = "PlatformFailed"
-	// NotPermitted: the user service rejected the operator's credentials.
+	// The user service rejected the operator's credentials. Set `user.rpc.callers.operator` of the platform to
+	// the operator's `<namespace>/<service account>`.
 	ReasonNotPermitted = "NotPermitted"
 
-	// RouteAccepted: the Gateway serves the workspace.
+	// The Gateway serves the workspace.
 	ReasonRouteAccepted = "RouteAccepted"
-	// RouteApplied: the Ingress exists. Ingress controllers do not report whether they use it.
+	// The Ingress exists. Ingress controllers do not report whether they use it.
 	ReasonRouteApplied = "RouteApplied"
-	// RoutedByPlatform: the platform's own route serves all slugs. Its gateway forwards the requests of
-	// dedicated workspaces.
+	// The platform's own route serves all slugs, and its gateway forwards to dedicated stacks.
 	ReasonRoutedByPlatform = "RoutedByPlatform"
-	// RouteByHand: the operator is configured to create no routes, and the platform's route does not
-	// cover the workspace; the message says what to route where.
+	// The platform's route does not cover `spec.host`, or the platform cannot forward to a dedicated stack.
+	// Route the hosts in the message to the Service in the message.
 	ReasonRouteByHand = "RouteByHand"
-	// RoutePending: the Gateway has not accepted or rejected the route yet.
+	// The Gateway has not responded. Check `route.parentRefs` and that a controller runs. (Reconciling)
 	ReasonRoutePending = "RoutePending"
-	// RouteNotAccepted: the Gateway rejects the route; the message has its reason.
+	// The Gateway refuses the route; the message has its reason.
 	ReasonRouteNotAccepted = "RouteNotAccepted"
-	// RouteRefused: the API server rejects the route.
+	// The API server refuses the route. Check that the Gateway API's definitions are installed.
 	ReasonRouteRefused = "RouteRefused"
-	// WaitingForRegistration: a route is created only after registration, so that nobody can route
-	// another workspace's host to their own.
+	// The route follows when `Registered` is true. (Reconciling)
+	//
+	// The order keeps anybody from routing another workspace's host to their own.
 	ReasonWaitingForRegistration = "WaitingForRegistration"
 
-	// Restoring: an archive is being restored, and nobody can enter.
+	// The archive is being restored. Nobody can enter yet. (Reconciling)
 	ReasonRestoring = "Restoring"
-	// RestoreFailed: the message names the reason. The operator tries again some minutes later.
+	// The message has the reason. If a Job has failed, the operator tries again after ten minutes.
 	ReasonRestoreFailed = "RestoreFailed"
-	// Restored: everything of the archive is there.
+	// Everything of the archive is there.
 	ReasonRestored = "Restored"
-	// NotRestored: the workspace had data already, which is kept.
+	// The workspace had data already, which is kept.
 	ReasonNotRestored = "NotRestored"
 
-	// DataMissing: a database lacks the data that the workspace is known to have.
+	// A database does not have the workspace's data. Bring it back, or [recover](../operate/recovery.md) the
+	// workspace.
 	ReasonDataMissing = "DataMissing"
-	// ListingArchives: a new workspace waits until it is known whether the backup storage has it.
+	// In a [new cluster](../operate/recovery.md#a-new-cluster), a Job checks whether the backup storage has
+	// this workspace. (Reconciling)
 	ReasonListingArchives = "ListingArchives"
-	// StorageUnreadable: that cannot be found out; the message names the reason.
+	// That check has failed. Solve what the message says, or go on without it as the message explains.
 	ReasonStorageUnreadable = "StorageUnreadable"
-	// Recovering: the request in spec.recover runs, or waits.
+	// The request in `spec.recover` runs; the message names its step. (Reconciling)
 	ReasonRecovering = "Recovering"
-	// RecoveryFailed: the message names the reason. The operator tries again for another request id.
+	// The workspace has the data that it had, and accepts writes. Solve what the message says and recover
+	// again, or remove `spec.recover`.
 	ReasonRecoveryFailed = "RecoveryFailed"
-	// Recovered: the request in spec.recover is done, and never runs again.
+	// The request in `spec.recover` is done, and does not run again.
 	ReasonRecovered = "Recovered"
-	// NotRecovered: that request was cancelled or has failed earlier, and never runs again.
+	// The request in `spec.recover` was cancelled or has failed earlier. To run it, give it a new id.
 	ReasonNotRecovered = "NotRecovered"
-	// RecoveryStalled and MoveStalled: a step has waited for long; the message says for what.
+	// A step has waited for over ten minutes. Solve what the message says, or remove `spec.recover`.
 	ReasonRecoveryStalled = "RecoveryStalled"
-	ReasonMoveStalled     = "MoveStalled"
+	// A step has waited for over ten minutes. Solve what the message says, or set `spec.isolation` back.
+	ReasonMoveStalled = "MoveStalled"
 
-	// The steps of a move to the other isolation.
-	ReasonMovePreparing  = "MovePreparing"
-	ReasonMoveChecking   = "MoveChecking"
-	ReasonMovePausing    = "MovePausing"
-	ReasonMoveCopying    = "MoveCopying"
-	ReasonMoveSwitching  = "MoveSwitching"
+	// A step of a [move](../operate/move.md) runs; the message says what it waits for. (Reconciling)
+	ReasonMovePreparing = "MovePreparing"
+	// A step of a [move](../operate/move.md) runs; the message says what it waits for. (Reconciling)
+	ReasonMoveChecking = "MoveChecking"
+	// A step of a [move](../operate/move.md) runs; the message says what it waits for. (Reconciling)
+	ReasonMovePausing = "MovePausing"
+	// A step of a [move](../operate/move.md) runs; the message says what it waits for. (Reconciling)
+	ReasonMoveCopying = "MoveCopying"
+	// A step of a [move](../operate/move.md) runs; the message says what it waits for. (Reconciling)
+	ReasonMoveSwitching = "MoveSwitching"
+	// A step of a [move](../operate/move.md) runs; the message says what it waits for. (Reconciling)
 	ReasonMoveCleaningUp = "MoveCleaningUp"
+	// A move is being undone. (Reconciling)
 	ReasonMoveCancelling = "MoveCancelling"
-	// MoveFailed: the workspace runs where it ran before; the message names the reason.
+	// The workspace runs where it did, and accepts writes. Solve what the message says, set `spec.isolation`
+	// back, and change it again.
 	ReasonMoveFailed = "MoveFailed"
 
-	// BackedUp: the last backup is complete.
+	// The last backup is complete.
 	ReasonBackedUp = "BackedUp"
-	// BackupRunning: there is no backup yet.
+	// The schedule has written no backup yet.
 	ReasonBackupRunning = "BackupRunning"
-	// BackupBlocked: somebody has to solve what the message says.
+	// Solve what the message says: for example, the platform has no place for backups, or a Secret is missing.
 	ReasonBackupBlocked = "BackupBlocked"
-	// BackupFailed: the message names the reason. The operator tries again within an hour.
+	// The message has the reason. The operator tries again within an hour.
 	ReasonBackupFailed = "BackupFailed"
-	// BackupOverdue: the next backup has been due for hours.
+	// A backup was due six hours ago and is not complete. If it has begun, the message names its Job; otherwise
+	// the condition `Ready` says what is wrong. A suspended workspace needs none.
 	ReasonBackupOverdue = "BackupOverdue"
-	// InvalidSchedule: spec.backup.schedule is no time.
+	// Correct `spec.backup.schedule`.
 	ReasonInvalidSchedule = "InvalidSchedule"
-	// LastBackup: there is an archive, and the data may be deleted.
+	// There is an archive, and the data is being deleted.
 	ReasonLastBackup = "LastBackup"
 
-	// Deleting: the workspace's data and objects are being removed.
+	// The message names what the deletion waits for. (Reconciling)
 	ReasonDeleting = "Deleting"
-	// DeletionBlocked: the deletion cannot continue; the message names the reason.
+	// The message names what blocks the deletion.
 	ReasonDeletionBlocked = "DeletionBlocked"
 )
 
@@ -133,7 +158,8 @@ func IsStalled(reason string) bool {
 	case stack.Invalid, stack.PodsFailing, ReasonSecretMissing, ReasonStackRefused, ReasonSlugTaken, ReasonHostTaken,
 		ReasonInvalidSpec, ReasonOwnerSecretTaken, ReasonOwnerSecretRefused, ReasonNotPermitted, ReasonRestoreFailed,
 		ReasonRouteNotAccepted, ReasonRouteRefused, ReasonDeletionBlocked, ReasonMoveFailed,
-		ReasonDataMissing, ReasonRecoveryFailed, ReasonStorageUnreadable, ReasonRecoveryStalled, ReasonMoveStalled:
+		ReasonDataMissing, ReasonRecoveryFailed, ReasonStorageUnreadable, ReasonRecoveryStalled, ReasonMoveStalled,
+		ReasonNamespaceNotAllowed:
 		return true
 	}
 	return false
@@ -151,33 +177,33 @@ func IsExpected(reason string) bool {
 	return false
 }
 
-// Reasons of events that are no conditions.
+// Events that are no conditions. Their comments are in docs/reference/conditions.md, too.
 const (
-	// EventAdopted: the workspace took over the retained data of its slug.
+	// The workspace took over the retained data of its slug.
 	EventAdopted = "Adopted"
-	// EventRegisteredAgain: the user service had other settings than the spec.
+	// The user service had other settings than the spec, for example after a restored backup.
 	EventRegisteredAgain = "RegisteredAgain"
-	// EventRouteRestored: the route had been changed or deleted.
+	// The route had been changed or deleted by hand, which was reverted.
 	EventRouteRestored = "RouteRestored"
-	// EventStackRestored: objects of the stack had been changed or deleted.
+	// Objects of the stack had been changed or deleted by hand, which was reverted.
 	EventStackRestored = "StackRestored"
-	// EventWritesResumed: the target of a move accepts writes; the message says how long they were paused.
+	// The target of a move accepts writes; the message says how long they were paused.
 	EventWritesResumed = "WritesResumed"
-	// EventMoved: a move is complete; the message names its archive.
+	// A move is complete; the message names its archive.
 	EventMoved = "Moved"
-	// EventMoveCancelled: a move is undone, because the spec has changed.
+	// A move is undone, because the spec has changed.
 	EventMoveCancelled = "MoveCancelled"
-	// EventThawed: the workspace was frozen, and no move or recovery was running.
+	// The workspace was frozen, and no move or recovery was running.
 	EventThawed = "Thawed"
-	// EventArchiveHeld: a backup had under half of the notes of the one before, which therefore stays.
+	// A backup had under half of the notes of the one before, which therefore [stays](../operate/recovery.md).
 	EventArchiveHeld = "ArchiveHeld"
-	// EventEarlierArchives: the backup storage has only archives of other data with this name.
+	// The backup storage has only [archives of other data](../operate/recovery.md) with this name.
 	EventEarlierArchives = "EarlierArchives"
-	// EventDataKept: the object is deleted and its data is kept; the message says how to get it
+	// The object is deleted and its data is kept; the message says how to get it
 	// back.
 	EventDataKept = "DataKept"
-	// EventDataDeleted: the object and all its data are deleted.
+	// The object and all its data are deleted.
 	EventDataDeleted = "DataDeleted"
-	// EventLeftBehind: the deletion timed out; the message says what is left and how to remove it.
+	// The deletion timed out; the message says what is left and how to remove it.
 	EventLeftBehind = "LeftBehind"
 )

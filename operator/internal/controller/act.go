@@ -16,6 +16,7 @@ import (
 	"noteworks.dev/operator/internal/plan"
 	"noteworks.dev/operator/internal/registration"
 	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/workflow"
 )
 
@@ -102,8 +103,8 @@ func (r *Reconciler) prepare(ctx context.Context, o *observation, p *plan.Prepar
 	if err != nil || !p.ApplyStack || o.unreached.Status != "" {
 		return err
 	}
-	if !p.RunStack && o.Record.Known() && !isStopped(o.stack.Reason) {
-		_, _ = o.site.Restrict(ctx) // so that it starts closed; stopping it must not wait for that
+	if !p.RunStack && o.Record.Known() && !stack.IsStopped(o.stack.Reason) {
+		_ = o.site.Restrict(ctx) // so that it starts closed; stopping it must not wait for that
 	}
 	o.applied, err = r.applyStack(ctx, o)
 	return err

@@ -72,7 +72,7 @@ func TestWithoutAForwardTheStatusAsksForAManualRoute(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, route.None)
 	ws, _ := w.applyDedicated()
-	w.platform.Refuses.Store(connect.NewError(connect.CodeUnimplemented, errors.New("an earlier release")))
+	w.platform.Refuses.Store(connect.NewError(connect.CodeUnimplemented, errors.New("another server")))
 	w.reconcile(ws)
 	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, condition.ReasonRouteByHand)
 	got := w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, condition.ReasonReady)

@@ -26,6 +26,8 @@ type observation struct {
 	plan.Facts
 	// ownsRecord means that this reconcile saves the record.
 	ownsRecord bool
+	// refusal is zero if the operator may work in the workspace's namespace.
+	refusal metav1.Condition
 	// observed means that the stack has been asked, and registered that it has got the spec since.
 	observed, registered bool
 	site                 site.Site              // the recorded place
@@ -48,7 +50,8 @@ type observation struct {
 
 func (r *Reconciler) begin(ws *v1alpha1.NoteWorkspace) *observation {
 	return &observation{
-		Facts: plan.Facts{Workspace: ws}, stack: condition.Of(ws, v1alpha1.ConditionStackReady),
+		Facts:  plan.Facts{Workspace: ws, Rehearsal: r.Config.Rehearsal},
+		stack:  condition.Of(ws, v1alpha1.ConditionStackReady),
 		report: &report.Reconcile{Workspace: ws, Began: r.Now(), Tracer: r.Tracer, Events: r.Events, Log: r.Log},
 	}
 }
@@ -68,17 +71,20 @@ func (r *Reconciler) observeRecord(ctx context.Context, o *observation) (err err
 		return err
 	}
 	o.report.WorkspaceID, o.report.TraceParent = o.Record.WorkspaceID, o.Record.TraceParent()
+	if o.refusal, err = r.refusal(ctx, ws.Namespace); err != nil {
+		return err
+	}
 	var all v1alpha1.NoteWorkspaceList
 	err = r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		return wrap("list workspaces", err)
 	}
-	reason := claim.Conflict(ws, o.Record, all.Items, r.Config.BaseDomain)
+	reason := claim.Conflict(ws, o.Record, r.Config.competitors(all.Items), r.Config.BaseDomain)
 	if reason != "" && !o.deleted() {
 		o.unreached = condition.Taken(ws, reason)
 	}
 	o.ownsRecord = o.Record.Owner.UID == ws.UID
-	o.Unclaimed = !o.ownsRecord && (reason == "" || ws.Status.WorkspaceID != "")
+	o.Unclaimed = !o.ownsRecord && !o.isRefused() && (reason == "" || ws.Status.WorkspaceID != "")
 	o.Unprepared = true
 	return nil
 }

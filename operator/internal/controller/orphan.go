@@ -64,6 +64,9 @@ func (r *Reconciler) cleanUp(ctx context.Context, listed *record.Record) (again 
 	o.Record, o.ownsRecord = rec, true
 	ctx = o.report.Into(ctx)
 	defer func() { o.report.End(ctx, err, r.Now()) }()
+	if o.refusal, err = r.refusal(ctx, ws.Namespace); err != nil {
+		return false, err
+	}
 	done, err := r.runPasses(ctx, o)
 	waiting := done.waiting
 	if waiting.Reason == condition.ReasonDeletionBlocked {

@@ -59,6 +59,8 @@ type Config struct {
 	Operator string
 	// Namespace is the operator's own, which has its records.
 	Namespace string
+	// Namespaces are those in which workspaces may be, besides that one and the platform's. Empty means all.
+	Namespaces []string
 
 	// BaseDomain is the domain above all slugs. Scheme and Port are those of public URLs; Port 0 is
 	// the scheme's default.
@@ -182,6 +184,9 @@ func (r *Reconciler) reconcileWorkspace(ctx context.Context, ws *v1alpha1.NoteWo
 	if err := r.observeRecord(ctx, o); err != nil {
 		return 0, err
 	}
+	if o.isRefused() && !o.deleted() {
+		return r.refuse(ctx, o)
+	}
 	done, err := r.runPasses(ctx, o)
 	restricted := r.restrict(ctx, o, done) // also after an error
 	if err != nil {
@@ -194,6 +199,9 @@ func (r *Reconciler) reconcileWorkspace(ctx context.Context, ws *v1alpha1.NoteWo
 	ready := o.ready(done, r.Now())
 	ready.Message = withRemark(ready.Message, restricted)
 	ready.Message = withRemark(ready.Message, o.staysSuspended(ready))
+	if o.Paused() {
+		ready.Message = withRemark(ready.Message, pausedMessage)
+	}
 	return r.requeueAfter(o, done, ready), r.writeStatus(ctx, o, done, ready)
 }
 

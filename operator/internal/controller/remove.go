@@ -15,6 +15,7 @@ import (
 	"noteworks.dev/operator/internal/claim"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/workflow"
 )
@@ -89,7 +90,7 @@ func (r *Reconciler) remove(ctx context.Context, o *observation, p plan.Plan, do
 		return false, nil
 	}
 	// People lose access before their data.
-	if err := r.router().Remove(ctx, o.Workspace, o.site.Dedicated); err != nil {
+	if err := r.removeRoute(ctx, o, o.site.Dedicated); err != nil {
 		return false, err
 	}
 	switch p.Action {
@@ -129,7 +130,7 @@ func (r *Reconciler) backUpLast(
 
 // release closes or deletes the workspace. An unfinished move has a source, too.
 func (r *Reconciler) release(ctx context.Context, o *observation, keepData bool) (metav1.Condition, error) {
-	if o.Record.Switched() {
+	if o.Record.Stage() == record.Switched {
 		if err := r.workflow(o).ReleaseSource(ctx, keepData); err != nil {
 			return condition.False(condition.ReasonDeleting, fmt.Sprint("the source of a move: ", err)), nil
 		}
@@ -137,7 +138,7 @@ func (r *Reconciler) release(ctx context.Context, o *observation, keepData bool)
 	var err error
 	switch {
 	case o.site.Dedicated:
-		return r.removeStack(ctx, o.Workspace, keepData)
+		return r.removeStack(ctx, o, keepData)
 	case !o.Reached:
 		return condition.False(condition.ReasonDeletionBlocked, o.unreached.Message), nil
 	case !keepData:
@@ -155,9 +156,14 @@ func (r *Reconciler) release(ctx context.Context, o *observation, keepData bool)
 }
 
 // removeStack needs no release in the stack's database; see stack.WorkspaceID.
-func (r *Reconciler) removeStack(ctx context.Context, ws *v1alpha1.NoteWorkspace, keep bool) (metav1.Condition, error) {
+func (r *Reconciler) removeStack(ctx context.Context, o *observation, keep bool) (metav1.Condition, error) {
+	ws := o.Workspace
 	state, err := r.Stacks.Remove(ctx, ws, keep)
 	switch {
+	case condition.IsRefusal(err) && o.isRefused() && keep: // the garbage collector removes the pods
+		return metav1.Condition{}, nil
+	case condition.IsRefusal(err) && o.isRefused():
+		return condition.False(condition.ReasonDeletionBlocked, o.refusal.Message), nil
 	case condition.IsRefusal(err):
 		return condition.False(condition.ReasonDeletionBlocked, err.Error()), nil
 	case err != nil:
@@ -186,7 +192,7 @@ func (r *Reconciler) closeRecord(ctx context.Context, o *observation, keep bool)
 	if err != nil || waiting.Status != "" && r.Now().Sub(o.Workspace.DeletionTimestamp.Time) < markTimeout {
 		return waiting, err
 	}
-	if err := o.site.DeleteOwnerSecret(ctx); err != nil {
+	if err := o.site.DeleteOwnerSecret(ctx); err != nil && !o.isRefused() {
 		return waiting, err
 	}
 	message := "The workspace and all its data are deleted."

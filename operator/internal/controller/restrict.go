@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/internal/condition"
-	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/stack"
 )
 
@@ -17,7 +17,7 @@ import (
 func (r *Reconciler) restrict(ctx context.Context, o *observation, done outcome) string {
 	registered := o.Reached && condition.IsTrue(done.registered) && !o.deleted()
 	switch {
-	case !o.ownsRecord, !o.Record.Known() && o.Have == nil, isStopped(o.applied.Reason):
+	case !o.ownsRecord, !o.Record.Known() && o.Have == nil, stack.IsStopped(o.applied.Reason):
 		return ""
 	case registered && !o.Record.Moving(), o.deleted() && done.waiting.Reason != condition.ReasonDeletionBlocked:
 		return ""
@@ -25,16 +25,12 @@ func (r *Reconciler) restrict(ctx context.Context, o *observation, done outcome)
 		return ""
 	}
 	in := r.Sites().In(o.Workspace, o.Record.Isolation)
-	open, err := in.Restrict(ctx)
-	if o.Record.Switched() { // people are in the source until the route has followed
-		openThere, errThere := in.Other().Restrict(ctx)
-		open, err = append(open, openThere...), cmp.Or(err, errThere)
+	err := in.Restrict(ctx)
+	if o.Record.Stage() == record.Switched { // people are in the source until the route has followed
+		err = cmp.Or(err, in.Other().Restrict(ctx))
 	}
 	closing := strings.Join(o.Workspace.Spec.ClosingFields(), " and ")
 	switch {
-	case registry.IsUnimplemented(err):
-		return "NOT in effect: " + strings.Join(open, " and ") + ", because a user service before 0.8.0 accepts " +
-			"only the whole spec: correct this problem, or upgrade the service"
 	case registered, closing == "":
 		return ""
 	case err != nil:
@@ -42,8 +38,6 @@ func (r *Reconciler) restrict(ctx context.Context, o *observation, done outcome)
 	}
 	return "in effect nevertheless: " + closing
 }
-
-func isStopped(reason string) bool { return reason == stack.Suspended || reason == stack.Suspending }
 
 // staysSuspended returns a remark if a wrong spec keeps the workspace from resuming.
 func (o *observation) staysSuspended(ready metav1.Condition) string {

@@ -82,20 +82,6 @@ func TestClosingWorksWhateverElseIsWrong(t *testing.T) {
 	}
 }
 
-func TestTheStatusSaysWhenAnEarlierServiceCannotClose(t *testing.T) {
-	t.Parallel()
-	w := startWorld(t, route.None)
-	w.platform.LacksRestrict.Store(true)
-	ws := w.apply("acme")
-	w.reconcile(ws)
-	w.must(w.patchSpec(ws, missingSecret+`, "suspended": true`))
-	w.reconcile(ws)
-	why := w.notReady(ws, condition.ReasonSecretMissing).Message
-	if !strings.Contains(why, "NOT in effect: spec.suspended") {
-		t.Error(why)
-	}
-}
-
 func TestASuspendedStackStaysClosedWhenItStartsWithAWrongSpec(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, route.None)

@@ -157,7 +157,10 @@ func (o *observation) setConditions(all *[]metav1.Condition, done outcome, ready
 		c.LastTransitionTime = metav1.NewTime(now).Rfc3339Copy() // only if the status changes
 		meta.SetStatusCondition(all, c)
 	}
-	var degraded, stalled, reconciling metav1.Condition
+	var degraded, stalled, reconciling, onHold metav1.Condition
+	if o.Paused() {
+		onHold = condition.True(condition.ReasonPaused, pausedMessage)
+	}
 	if paused := o.health.LiveUpdatesPaused(); paused != "" && !o.deleted() {
 		degraded = condition.True(condition.ReasonLiveUpdatesPaused, paused)
 	}
@@ -176,6 +179,7 @@ func (o *observation) setConditions(all *[]metav1.Condition, done outcome, ready
 	set(v1alpha1.ConditionRecovered, workflow.Recovered(o.Facts, done.progress))
 	set(v1alpha1.ConditionBackedUp, done.backedUp)
 	set(v1alpha1.ConditionDegraded, degraded)
+	set(v1alpha1.ConditionPaused, onHold)
 	set(v1alpha1.ConditionStalled, stalled)
 	set(v1alpha1.ConditionReconciling, reconciling)
 }

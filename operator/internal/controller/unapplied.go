@@ -8,6 +8,9 @@ import (
 	"noteworks.dev/operator/internal/stack"
 )
 
+const pausedMessage = "the stack is paused, so it is not repaired, changed, stopped, moved or upgraded: " +
+	"remove the annotation " + v1alpha1.PausedAnnotation + " to resume"
+
 // unapplied says which fields of a ready workspace's spec have no effect, and what to do.
 func (o *observation) unapplied(done outcome) (all []string) {
 	spec := &o.Workspace.Spec
@@ -27,6 +30,10 @@ func (o *observation) unapplied(done outcome) (all []string) {
 	}
 	if o.applied.Reason == stack.UpgradeQueued || o.applied.Reason == stack.UpgradeHeld {
 		all = append(all, "changes of spec.dedicated wait for the stack's upgrade: see the condition StackReady")
+	}
+	if o.Workspace.IsPaused() && !o.Paused() {
+		all = append(all, "the annotation "+v1alpha1.PausedAnnotation+
+			" has no effect without a dedicated stack, or in a rehearsal")
 	}
 	if o.applied.Overridden != "" {
 		all = append(all, "spec.dedicated is not applied where the operator's stacks.values override it: "+

@@ -7,32 +7,47 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
 )
 
-// Metrics counts the workspaces in a cache by isolation, readiness and backup at each scrape.
+// Metrics counts the workspaces in a cache by isolation, readiness and backup, and reports each of them.
 type Metrics struct {
 	workspaces     client.Reader
 	ready, backups *prometheus.Desc
+	// These have a series for each workspace.
+	isReady, isBackedUp, lastBackup *prometheus.Desc
 }
 
 // New reads from workspaces, which should be a cache.
 func New(workspaces client.Reader) *Metrics {
+	// Prometheus gives the label namespace to the operator's pod. make generate reads the literals below.
 	return &Metrics{
 		workspaces: workspaces,
+		isReady: prometheus.NewDesc("noteworks_operator_workspace_ready",
+			"1 if the condition Ready is true, and otherwise 0.",
+			[]string{"workspace_namespace", "workspace", "reason"}, nil),
+		isBackedUp: prometheus.NewDesc("noteworks_operator_workspace_backed_up",
+			"1 if the condition BackedUp is true, and 0 if it is false.",
+			[]string{"workspace_namespace", "workspace", "reason"}, nil),
+		lastBackup: prometheus.NewDesc("noteworks_operator_workspace_last_backup_timestamp_seconds",
+			"When the last complete backup was taken.",
+			[]string{"workspace_namespace", "workspace"}, nil),
 		ready: prometheus.NewDesc("noteworks_operator_workspaces",
 			"NoteWorkspaces by isolation and by their condition Ready.", []string{"isolation", "ready", "reason"}, nil),
 		backups: prometheus.NewDesc("noteworks_operator_backups",
-			"NoteWorkspaces with a schedule for backups by their condition BackedUp.", []string{"backed_up", "reason"}, nil),
+			"NoteWorkspaces with a schedule for backups by their condition BackedUp.",
+			[]string{"backed_up", "reason"}, nil),
 	}
 }
 
 // Describe implements prometheus.Collector.
 func (m *Metrics) Describe(to chan<- *prometheus.Desc) {
-	to <- m.ready
-	to <- m.backups
+	for _, d := range []*prometheus.Desc{m.ready, m.backups, m.isReady, m.isBackedUp, m.lastBackup} {
+		to <- d
+	}
 }
 
 // Collect implements prometheus.Collector.
@@ -47,14 +62,26 @@ func (m *Metrics) Collect(to chan<- prometheus.Metric) {
 	}
 	type kind struct{ isolation, ready, reason string }
 	count, backups := map[kind]int{}, map[kind]int{}
-	for i := range all.Items {
-		k := kind{string(all.Items[i].RunsIn()), "Unknown", "New"}
-		if c := meta.FindStatusCondition(all.Items[i].Status.Conditions, v1alpha1.ConditionReady); c != nil {
+	values := map[string]float64{"True": 1}
+	for _, ws := range all.Items {
+		report := func(d *prometheus.Desc, value float64, more ...string) {
+			labels := append([]string{ws.Namespace, ws.Name}, more...)
+			to <- prometheus.MustNewConstMetric(d, prometheus.GaugeValue, value, labels...)
+		}
+		k := kind{string(ws.RunsIn()), "Unknown", "New"}
+		if c := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionReady); c != nil {
 			k.ready, k.reason = string(c.Status), c.Reason
 		}
 		count[k]++
-		if c := meta.FindStatusCondition(all.Items[i].Status.Conditions, v1alpha1.ConditionBackedUp); c != nil {
+		report(m.isReady, values[k.ready], k.reason)
+		if c := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionBackedUp); c != nil {
 			backups[kind{"", string(c.Status), c.Reason}]++
+			if c.Status != metav1.ConditionUnknown {
+				report(m.isBackedUp, values[string(c.Status)], c.Reason)
+			}
+		}
+		if last := ws.Status.Backup; last != nil && last.Time != nil {
+			report(m.lastBackup, float64(last.Time.Unix()))
 		}
 	}
 	for k, n := range backups {

@@ -3,7 +3,6 @@
 package outage
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -124,28 +123,16 @@ func (s Stack) ofServer(part string) (cause, todo string) {
 	return s.ofPods(part, "statefulset")
 }
 
-// migrationRefused precedes the problem and its cure in the last line of the command migrate.
-const migrationRefused = "migrate: nothing was changed: "
-
 // ofPods explains why no pod of a part is ready.
 func (s Stack) ofPods(part, kind string) (cause, todo string) {
 	pods := s.Of(part)
 	if len(pods) == 0 {
 		return "it has no pod", fmt.Sprintf("check its replicas and events: kubectl describe %s --namespace %s %s-%s", kind, s.Namespace, s.Release, part)
 	}
-	for _, pod := range pods {
-		if c := crashing(&pod); c != nil {
-			if _, cure, refused := strings.Cut(lastEnd(c).Message, migrationRefused); refused {
-				return "its migration refuses the database", strings.TrimSpace(cure)
-			}
-			return fmt.Sprintf("its pod %s crashes (%s)", pod.Name, lastEnd(c).Reason),
-				fmt.Sprintf("kubectl logs --namespace %s %s --container %s --previous", s.Namespace, pod.Name, c.Name)
-		}
-	}
-	if s.waits(part) {
-		return "its pod " + pods[0].Name + " runs and is not ready", fmt.Sprintf("read what it waits for: kubectl logs --namespace %s %s --all-containers", s.Namespace, pods[0].Name)
-	}
-	return "its pod " + pods[0].Name + " has not started", fmt.Sprintf("kubectl describe pod --namespace %s %s", s.Namespace, pods[0].Name)
+	// A pod that runs may only wait for one that crashes.
+	pod := &pods[max(0, slices.IndexFunc(pods, func(p corev1.Pod) bool { return !isRunning(&p) }))]
+	found := Diagnose(pod)
+	return "its pod " + pod.Name + " " + found.Cause, found.ToDo
 }
 
 // Of returns the pods of a part by name, without those of Jobs and those that are being deleted.
@@ -165,9 +152,7 @@ func (s Stack) serves(part string) bool { return slices.ContainsFunc(s.Of(part),
 
 // waits reports whether a part has a pod that runs without crashing, and none that is ready.
 func (s Stack) waits(part string) bool {
-	return !s.serves(part) && slices.ContainsFunc(s.Of(part), func(pod corev1.Pod) bool {
-		return crashing(&pod) == nil && slices.ContainsFunc(containers(&pod), func(c corev1.ContainerStatus) bool { return c.State.Running != nil })
-	})
+	return !s.serves(part) && slices.ContainsFunc(s.Of(part), func(pod corev1.Pod) bool { return isRunning(&pod) })
 }
 
 // owns reports whether PostgreSQL or NATS is part of the stack: it has a pod, or a service mounts a password
@@ -186,29 +171,4 @@ func (s Stack) owns(server string) bool {
 func mounts(v corev1.Volume, secret string) bool {
 	return v.Secret != nil && v.Secret.SecretName == secret || v.Projected != nil &&
 		slices.ContainsFunc(v.Projected.Sources, func(p corev1.VolumeProjection) bool { return p.Secret != nil && p.Secret.Name == secret })
-}
-
-// IsReady reports whether a pod gets requests.
-func IsReady(pod corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
-}
-
-// crashing returns a container that has failed and does not run now, or nil.
-func crashing(pod *corev1.Pod) *corev1.ContainerStatus {
-	for _, c := range containers(pod) {
-		if end := lastEnd(&c); c.State.Running == nil && end != nil && end.ExitCode != 0 {
-			return &c
-		}
-	}
-	return nil
-}
-
-func lastEnd(c *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
-	return cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
-}
-
-func containers(pod *corev1.Pod) []corev1.ContainerStatus {
-	return slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 }

@@ -21,7 +21,8 @@ func stackOf(parts states) outage.Stack {
 	for part, pods := range parts {
 		for i, state := range strings.Fields(pods) {
 			pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{
-				Name: "prod-" + part + "-" + string(rune('0'+i)), Labels: map[string]string{"app.kubernetes.io/instance": "prod", "app.kubernetes.io/component": part},
+				Namespace: s.Namespace,
+				Name:      "prod-" + part + "-" + string(rune('0'+i)), Labels: map[string]string{"app.kubernetes.io/instance": "prod", "app.kubernetes.io/component": part},
 			}}
 			for _, server := range []string{"postgres", "nats"} {
 				if _, own := parts[server]; own {
@@ -35,7 +36,7 @@ func stackOf(parts states) outage.Stack {
 			case "waits":
 				container.State.Running = &corev1.ContainerStateRunning{}
 			case "crashes":
-				container.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{Reason: "OOMKilled", ExitCode: 137}
+				container.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 3}
 			}
 			pod.Status.ContainerStatuses = []corev1.ContainerStatus{container}
 			s.Pods = append(s.Pods, pod)
@@ -52,11 +53,14 @@ func TestThePartThatIsDownIsNamedAndThoseThatWaitForItAreNot(t *testing.T) {
 		health   *workspacev1.Health
 		want     []string
 	}{
-		"nothing":             {},
-		"one of two pods":     {changed: states{"note": "ready crashes", "nats": "waits ready"}},
-		"no gateway":          {changed: states{"gateway": ""}, want: []string{"the gateway is down, so nobody can open the app: it has no pod. To do: check its replicas and events: kubectl describe deployment --namespace notes prod-gateway"}},
-		"a pod without node":  {changed: states{"note": "pending"}, want: []string{"the note service is down, so nobody can open or save notes: its pod prod-note-0 has not started"}},
-		"a crashing service":  {changed: states{"user": "crashes", "note": "waits"}, want: []string{"the user service is down, so nobody can sign in: its pod prod-user-0 crashes (OOMKilled). To do: kubectl logs --namespace notes prod-user-0 --container user --previous"}},
+		"nothing":            {},
+		"one of two pods":    {changed: states{"note": "ready crashes", "nats": "waits ready"}},
+		"no gateway":         {changed: states{"gateway": ""}, want: []string{"the gateway is down, so nobody can open the app: it has no pod. To do: check its replicas and events: kubectl describe deployment --namespace notes prod-gateway"}},
+		"a pod without node": {changed: states{"note": "pending"}, want: []string{"the note service is down, so nobody can open or save notes: its pod prod-note-0 has not started"}},
+		"a crashing service": {changed: states{"user": "crashes", "note": "waits"}, want: []string{
+			"the user service is down, so nobody can sign in: its pod prod-user-0 crashes (exit code 3). " +
+				"To do: kubectl logs --namespace notes prod-user-0 --container user --previous",
+		}},
 		"no PostgreSQL":       {changed: states{"postgres": "", "user": "waits", "note": "waits"}, want: []string{"PostgreSQL is down, so the data is unavailable: it has no pod. To do: check its replicas and events: kubectl describe statefulset"}},
 		"crashing PostgreSQL": {changed: states{"postgres": "crashes", "user": "waits"}, want: []string{"PostgreSQL is down, so the data is unavailable: its pod prod-postgres-0 crashes"}},
 		"unreachable PostgreSQL": {

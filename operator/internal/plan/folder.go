@@ -31,6 +31,9 @@ const (
 func (f Folder) ShowsEarlierData() bool { return f.Meaning == Recoverable || f.Meaning == Unknown }
 
 // FolderOf interprets a listing for the data with the identity dataID, or for any data if that is empty.
+// The meaning is unknown if the folder cannot be listed, if its newest file is unreadable or was written before a
+// recovery, or if two installations have written in turn. An unknown folder never closes a workspace that has its
+// data, and stops no backup.
 func FolderOf(list *v1alpha1.Archives, dataID string) Folder {
 	switch {
 	case list == nil:

@@ -8,6 +8,7 @@ import (
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/record"
+	"noteworks.dev/operator/internal/stack"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
@@ -18,6 +19,8 @@ type Facts struct {
 	// Unclaimed means that the object may take the record, and has not tried yet. Unprepared means that this
 	// reconcile has not applied the finalizer and the stack yet. Nothing below is known before that.
 	Unclaimed, Unprepared bool
+	// Rehearsal overrides a pause, because it must stop the mail of every stack.
+	Rehearsal bool
 	// Serving means that people can use a dedicated stack, although it is not as the spec wants it.
 	Serving bool
 	// MayHaveArchives means that the backup storage may know a workspace that the record does not.
@@ -116,15 +119,16 @@ func Decide(f Facts) Plan {
 	return p
 }
 
-// preparation starts a suspended stack while there is work on its data.
+// preparation starts a suspended stack while there is work on its data. A paused one is not stopped.
 func (f Facts) preparation() *Preparation {
 	spec, rec := &f.Workspace.Spec, f.Record
 	awaitsLastBackup := f.NeedsLastBackup() && rec.Known()
 	recovers := f.isRequested() || rec.Recovering() || rec.AfterRecovery != ""
+	isStopped := stack.IsStopped(condition.Of(f.Workspace, v1alpha1.ConditionStackReady).Reason)
 	return &Preparation{
 		Finalizer:  spec.DeletionPolicy.RemovesData() || rec.Moving(),
 		ApplyStack: rec.IsDedicated() && (!f.deleted() || awaitsLastBackup),
-		RunStack:   !spec.Suspended || rec.Moving() || recovers || awaitsLastBackup,
+		RunStack:   !spec.Suspended || rec.Moving() || recovers || awaitsLastBackup || f.Paused() && !isStopped,
 	}
 }
 
@@ -168,7 +172,7 @@ func (f Facts) action(state State) Action {
 		return FindArchives
 	case rec.Recovering():
 		return f.recovery()
-	case rec.Moving() && !rec.Switched():
+	case rec.Stage() == record.Leaving:
 		return f.moveBeforeSwitch(state)
 	case f.wantsRecovery(state) && (state.IsMissing() || state == Present && !rec.Moving()):
 		return BeginRecovery
@@ -184,7 +188,7 @@ func (f Facts) action(state State) Action {
 		return SkipRestore
 	case f.Restoring():
 		return Restore
-	case spec.Isolation != rec.Isolation && !spec.Suspended && !f.MoveFailed():
+	case spec.Isolation != rec.Isolation && !spec.Suspended && !f.MoveFailed() && !f.Paused():
 		return BeginMove
 	}
 	return ""
@@ -215,7 +219,7 @@ func (f Facts) deletion(state State) Action {
 	switch {
 	case rec.Recovering() && f.Reached:
 		return f.recovery()
-	case rec.Moving() && !rec.Switched():
+	case rec.Stage() == record.Leaving:
 		return f.moveBeforeSwitch(state)
 	case rec.Moving() && state == Present:
 		return ContinueMove
@@ -285,6 +289,9 @@ func (f Facts) Occupied() bool {
 	wasOpened := f.Record.CopyID != "" && f.Restoring() && f.inUse() // an earlier copy, without its archive
 	return f.Workspace.Spec.RestoreFrom != nil && f.Record.Occupied || wasOpened
 }
+
+// Paused reports whether the operator leaves the objects of a dedicated stack as they are.
+func (f Facts) Paused() bool { return f.Workspace.IsPaused() && f.Record.IsDedicated() && !f.Rehearsal }
 
 // Frozen reports whether a database refuses the workspace's writes.
 func (f Facts) Frozen() bool {

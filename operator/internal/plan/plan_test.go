@@ -50,6 +50,10 @@ func changes() map[string]func(*Facts) {
 		}
 	}
 	return map[string]func(*Facts){
+		"paused stack": func(f *Facts) {
+			f.Workspace.Annotations = map[string]string{v1alpha1.PausedAnnotation: "true"}
+			f.Record.Isolation = dedicated
+		},
 		"unprepared":      func(f *Facts) { f.Unprepared = true },
 		"serving":         func(f *Facts) { f.Serving = true },
 		"surveyed":        func(f *Facts) { f.MayHaveArchives = true },
@@ -160,6 +164,7 @@ func TestWhatHappensNext(t *testing.T) {
 
 		// move
 		"Dedicated":                         {Present, Open, false, BeginMove},
+		"paused stack":                      {Present, Open, false, ""},
 		"Dedicated, suspended":              {Present, Suspend, false, ""},
 		"Dedicated, no notes":               {NoNotes, MarkUnavailable, false, ""},
 		"Dedicated, move failed, frozen":    {Present, Open, true, ""},

@@ -44,8 +44,6 @@ type Platform struct {
 	Down atomic.Bool
 	// NotesDown makes only the note service fail.
 	NotesDown atomic.Bool
-	// LacksRestrict makes it a service of a release before 0.8.0.
-	LacksRestrict atomic.Bool
 	// Refuses, if set, is the error of every call.
 	Refuses atomic.Pointer[connect.Error]
 
@@ -232,11 +230,8 @@ func (p *Platform) GetWorkspace(_ context.Context, req *connect.Request[workspac
 
 // RestrictWorkspace implements WorkspaceService.
 func (p *Platform) RestrictWorkspace(
-	ctx context.Context, req *connect.Request[workspacev1.RestrictWorkspaceRequest],
+	_ context.Context, req *connect.Request[workspacev1.RestrictWorkspaceRequest],
 ) (*connect.Response[workspacev1.Workspace], error) {
-	if p.LacksRestrict.Load() {
-		return p.UnimplementedWorkspaceServiceHandler.RestrictWorkspace(ctx, req)
-	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r := p.find(req.Msg.GetWorkspaceId())

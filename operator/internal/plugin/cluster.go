@@ -35,7 +35,9 @@ func clusterOf(flags *genericclioptions.ConfigFlags) (c cluster, err error) {
 		return c, err
 	}
 	scheme := runtime.NewScheme()
-	v1alpha1.AddToSchemeAs(scheme, v1alpha1.GroupVersionV1)
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		return c, err
+	}
 	c.custom, err = client.New(c.config, client.Options{Scheme: scheme})
 	return c, err
 }

@@ -39,7 +39,9 @@ func TestStatusSaysWhatIsWrongAndWhatToDo(t *testing.T) {
 		State:                corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}},
 		LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "OOMKilled", ExitCode: 137}},
 	}}})
-	w.expect("status acme", 1, "PostgreSQL is down, so the data is unavailable: its pod prod-postgres crashes (OOMKilled)", "prod-postgres --container postgres --previous")
+	w.expect("status acme", 1,
+		"PostgreSQL is down, so the data is unavailable: its pod prod-postgres needs more memory",
+		"raise limits.memory")
 }
 
 func TestACommandNeverGuessesItsStackOrWorkspace(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/outage"
 	"noteworks.dev/services/noteworks/cli"
 )
 
@@ -109,7 +110,7 @@ func (r *report) conditions(ws *v1alpha1.NoteWorkspace) {
 }
 
 func (r *report) pod(pod *corev1.Pod) {
-	why, _ := trouble(pod)
+	why := outage.Diagnose(pod).Cause
 	r.line("%s/%s: %s, %d restarts; %s", pod.Namespace, pod.Name, pod.Spec.Containers[0].Image, restarts(pod), cmp.Or(why, string(pod.Status.Phase)))
 }
 

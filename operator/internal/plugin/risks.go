@@ -25,6 +25,10 @@ func risks(stacks []*stack) []risk {
 			"set spec.access.signUp, or the operator's value defaults.signUp, to Invite",
 		},
 		{
+			isPaused, "the stack is paused, so it is not repaired or upgraded",
+			"when your work on it is done: kubectl annotate nw NAME " + v1alpha1.PausedAnnotation + "-",
+		},
+		{
 			ignoresDedicated, "spec.dedicated has no effect in the shared stack",
 			"remove it, or set spec.isolation to Dedicated",
 		},
@@ -73,6 +77,8 @@ func isOpenToStrangers(ws *v1alpha1.NoteWorkspace) bool {
 func ignoresDedicated(ws *v1alpha1.NoteWorkspace) bool {
 	return ws.Spec.Dedicated != nil && ws.Spec.Isolation != v1alpha1.IsolationDedicated && !isDedicated(ws)
 }
+
+func isPaused(ws *v1alpha1.NoteWorkspace) bool { return ws.IsPaused() && isDedicated(ws) }
 
 func hasNoSchedule(ws *v1alpha1.NoteWorkspace) bool { return ws.Status.BackupSchedule == "" }
 

@@ -124,6 +124,9 @@ func printWorkspaces(out io.Writer, all []v1alpha1.NoteWorkspace) {
 		if degraded != nil && state == condition.ReasonReady {
 			state = degraded.Reason
 		}
+		if isPaused(&ws) {
+			state += "," + condition.ReasonPaused
+		}
 		if last := ws.Status.Backup; last != nil && last.Time != nil {
 			backedUp = last.Time.UTC().Format(time.RFC3339)
 		}
@@ -162,8 +165,8 @@ func workspaceProblems(ws *v1alpha1.NoteWorkspace, known []problem) (found []pro
 
 func podProblems(s *stack) (found []problem) {
 	for i, pod := range s.pods {
-		if why, command := trouble(&s.pods[i]); why != "" {
-			found = append(found, problem{"Pod " + pod.Namespace + "/" + pod.Name, why, command})
+		if d := outage.Diagnose(&s.pods[i]); d.Cause != "" {
+			found = append(found, problem{"Pod " + pod.Namespace + "/" + pod.Name, "it " + d.Cause, d.ToDo})
 		}
 	}
 	return found

@@ -3,6 +3,17 @@
 //
 // A record is a ConfigMap in the operator's namespace. It outlives an object whose data is retained, and ends
 // with the data, or with the namespace of a dedicated stack.
+//
+// Archives and moves preserve the identity of the data. restoreFrom and an empty recovery create a new one. After a
+// loss, the operator does this:
+//   - Without the status or the whole object, it finds the data by the record, and moves it if the spec asks for the
+//     other isolation.
+//   - Without the record, it looks for the data in the platform and in the namespace, records what it finds, and
+//     resumes writes that an interrupted move has paused. So a new dedicated workspace waits while the platform is
+//     down.
+//   - Without the record, the status and the data, it creates a new workspace. The event EarlierArchives reports
+//     archives in its folder.
+//   - Without any record, it learns from the archives which workspaces existed; see backup.Survey.
 package record
 
 import (
@@ -112,6 +123,42 @@ const (
 	Failed     RecoveryStep = "Failed"
 )
 
+// Stage is how far a record has come:
+//
+//	Unrecorded → Claimed → Settled → Leaving → Switched → Settled
+//
+// A move that is cancelled goes from Leaving back to Settled.
+type Stage int
+
+// Values of Stage.
+const (
+	// Unrecorded: no object has taken the slug.
+	Unrecorded Stage = iota
+	// Claimed: an object has, but the workspace has never existed.
+	Claimed
+	// Settled: the workspace has existed, and is in one stack.
+	Settled
+	// Leaving: a move runs, and its source still has the data.
+	Leaving
+	// Switched: a move runs, and its target has the data.
+	Switched
+)
+
+// Stage returns that of r.
+func (r *Record) Stage() Stage {
+	switch {
+	case r.Moving() && r.Move.To == r.Isolation:
+		return Switched
+	case r.Moving():
+		return Leaving
+	case r.Known():
+		return Settled
+	case r.Exists():
+		return Claimed
+	}
+	return Unrecorded
+}
+
 // Known reports whether the workspace has existed. From then on, absent does not mean new.
 func (r *Record) Known() bool { return r.WorkspaceID != "" }
 
@@ -120,9 +167,6 @@ func (r *Record) IsDedicated() bool { return r.Isolation == v1alpha1.IsolationDe
 
 // Moving reports whether a move runs.
 func (r *Record) Moving() bool { return r.Move != nil && r.Move.IsRunning() }
-
-// Switched reports whether a move runs whose target has the data now.
-func (r *Record) Switched() bool { return r.Moving() && r.Move.To == r.Isolation }
 
 // Recovering reports whether a recovery runs.
 func (r *Record) Recovering() bool { return r.Recovery != nil && r.Recovery.Step != Failed }

@@ -61,9 +61,6 @@ func (f *Failure) Error() string {
 
 func (f *Failure) Unwrap() error { return f.err }
 
-// IsUnimplemented reports whether the service is of an earlier release, which lacks the call.
-func IsUnimplemented(err error) bool { return connect.CodeOf(err) == connect.CodeUnimplemented }
-
 func failureOf(err error) *Failure {
 	f := &Failure{Kind: kindOf(err), Detail: err.Error(), err: err}
 	var c *connect.Error

@@ -1,5 +1,9 @@
 // Package route makes a workspace's hosts lead to its stack: by an HTTPRoute, by an Ingress, or by the platform's
 // gateway. Its result is the condition Routed.
+//
+// Without routes of its own, it registers the hosts of a dedicated workspace at the platform, whose gateway forwards
+// them to the Service <slug>-nw-gateway-forwarded. A NetworkPolicy admits only that gateway there, and only the
+// operator can register a target.
 package route
 
 import (

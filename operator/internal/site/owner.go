@@ -109,6 +109,9 @@ func (s Site) secret(ctx context.Context, name string) (*corev1.Secret, error) {
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	}
+	if apierrors.IsForbidden(err) {
+		return nil, &secretProblem{condition.ReasonNamespaceNotAllowed, err.Error()}
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read the Secret %s: %w", name, err)
 	}

@@ -135,32 +135,28 @@ func (s Site) Apply(ctx context.Context, have *workspacev1.Workspace, o Options)
 	return got, nil
 }
 
-// Restrict applies the spec's closing fields, and nothing else. With an error, it returns those that it has found
-// not to be in effect.
-func (s Site) Restrict(ctx context.Context) (open []string, err error) {
+// Restrict applies the spec's closing fields, and nothing else.
+func (s Site) Restrict(ctx context.Context) error {
 	lacking := s.ws.Spec // the copy keeps only what is not in effect
 	if len(lacking.ClosingFields()) == 0 {
-		return nil, nil
+		return nil
 	}
 	have, err := s.Get(ctx)
 	if have == nil {
-		return nil, err
+		return err
 	}
 	lacking.Suspended = lacking.Suspended && !have.GetPolicy().GetSuspended()
 	if have.GetPolicy().GetPublicLinksForbidden() {
 		lacking.PublicLinks = ""
 	}
 	if len(lacking.ClosingFields()) == 0 {
-		return nil, nil
+		return nil
 	}
 	_, err = s.sites.Registry.Restrict(report.Changing(ctx), s.User, &workspacev1.RestrictWorkspaceRequest{
 		WorkspaceId: cmp.Or(have.GetClaim(), s.Claim()),
 		Suspend:     lacking.Suspended, ForbidPublicLinks: lacking.ForbidsPublicLinks(),
 	})
-	if err != nil {
-		return lacking.ClosingFields(), err
-	}
-	return nil, nil
+	return err
 }
 
 // MarkUnavailable closes the workspace. In place of an absent one, it puts an empty one with the old id, which

@@ -76,7 +76,7 @@ func SignUpOf(policy *workspacev1.Policy) v1alpha1.SignUp {
 
 // fits reports whether the registered workspace has the wanted values.
 func fits(have *workspacev1.Workspace, want *workspacev1.ApplyWorkspaceRequest) bool {
-	claimed := have.GetClaim() == "" || have.GetClaim() == want.GetWorkspaceId() // earlier releases do not say
+	claimed := have.GetClaim() == want.GetWorkspaceId()
 	sameID := want.GetNewId() == "" || want.GetNewId() == have.GetWorkspaceId()
 	return claimed && sameID && have.GetReleasedAt() == nil &&
 		have.GetSlug() == want.GetSlug() && have.GetTitle() == want.GetTitle() && have.GetHost() == want.GetHost() &&
@@ -84,15 +84,14 @@ func fits(have *workspacev1.Workspace, want *workspacev1.ApplyWorkspaceRequest) 
 		sameSignIn(have.GetSignIn(), want.GetSignIn())
 }
 
-// sameAccess compares who can join. If the object does not say it, whatever the owner chooses fits. A
-// user service of an earlier release has no such choice.
+// sameAccess compares who can join. If the object does not say it, whatever the owner chooses fits.
 func sameAccess(have *workspacev1.Workspace, want *workspacev1.Policy) bool {
 	had, ceiling := have.GetPolicy().GetSignUpCeiling(), want.GetSignUpCeiling()
-	if have.GetKnowsSignUpCeiling() && cmp.Or(had, ceiling) != workspacev1.SignUp_SIGN_UP_UNSPECIFIED {
+	if cmp.Or(had, ceiling) != workspacev1.SignUp_SIGN_UP_UNSPECIFIED {
 		return had == ceiling && !have.GetSignUpFixed()
 	}
 	fixed := want.GetSignUp() != workspacev1.SignUp_SIGN_UP_UNSPECIFIED || len(want.GetEmailDomains()) > 0
-	if have.SignUpFixed != nil && (!fixed || !have.GetSignUpFixed()) {
+	if !fixed || !have.GetSignUpFixed() {
 		return fixed == have.GetSignUpFixed()
 	}
 	is := have.GetPolicy()

@@ -17,7 +17,7 @@ func TestTheDefaultForSignUpIsACeiling(t *testing.T) {
 	for name, c := range map[string]struct {
 		byDefault, inSpec   v1alpha1.SignUp
 		has, hasCeiling     workspacev1.SignUp
-		isFixed, isOld      bool
+		isFixed             bool
 		wants, wantsCeiling workspacev1.SignUp
 		fits                bool
 	}{
@@ -31,17 +31,10 @@ func TestTheDefaultForSignUpIsACeiling(t *testing.T) {
 		"it replaces the fixed rule of an earlier operator": {
 			byDefault: "Invite", has: invite, isFixed: true, wants: invite, wantsCeiling: invite,
 		},
-		"an earlier user service stays closed": {
-			byDefault: "Invite", has: closed, isOld: true, wants: closed, wantsCeiling: invite,
-		},
-		"an earlier user service gets it once": {
-			byDefault: "Invite", has: invite, isOld: true, isFixed: true,
-			wants: invite, wantsCeiling: invite, fits: true,
-		},
 	} {
 		have := &workspacev1.Workspace{
 			Policy:      &workspacev1.Policy{SignUp: c.has, SignUpCeiling: c.hasCeiling},
-			SignUpFixed: &c.isFixed, KnowsSignUpCeiling: !c.isOld,
+			SignUpFixed: &c.isFixed,
 		}
 		spec := &v1alpha1.NoteWorkspaceSpec{Access: v1alpha1.Access{SignUp: c.inSpec}}
 		want := Sites{SignUpCeiling: c.byDefault}.policyOf(spec, have.GetPolicy())

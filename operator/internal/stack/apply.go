@@ -27,7 +27,7 @@ import (
 //
 // A stack whose upgrade is queued or held stays at its version. Until the upgrade, Apply checks its
 // objects but does not repair them, and ignores changes of the spec, because this program contains
-// the charts of its own version only. Suspending works at once.
+// the charts of its own version only. Suspending works at once. A paused stack is only checked.
 func (e *Engine) Apply(ctx context.Context, ws *v1alpha1.NoteWorkspace) (State, error) {
 	p, err := e.parent(ctx, ws)
 	if err != nil {
@@ -52,6 +52,9 @@ func (e *Engine) applyOwned(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *
 	if err := e.checkRehearsal(ws); err != nil {
 		return State{}, err
 	}
+	if ws.IsPaused() && p.ownerUID == ws.UID && !e.config.Rehearsal { // which must stop its mail
+		return e.check(ctx, ws, p)
+	}
 	secrets := e.secrets(ws)
 	secrets.neverReady = p.whole == ""
 	named, state, err := external(ctx, ws, secrets)
@@ -64,7 +67,11 @@ func (e *Engine) applyOwned(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *
 	if state, stays, err := e.stays(ctx, ws, p); err != nil || stays {
 		return state, err
 	}
-	objects, err := e.render(ctx, ws, e.charts.values(ws, named), secrets)
+	image, err := e.runningImage(ctx, ws, p)
+	if err != nil {
+		return State{}, err
+	}
+	objects, err := e.render(ctx, ws, merged(image, e.charts.values(ws, named)), secrets)
 	if err != nil {
 		return State{}, err
 	}
@@ -110,6 +117,20 @@ func external(ctx context.Context, ws *v1alpha1.NoteWorkspace, secrets *secrets)
 	return found, State{}, nil
 }
 
+// runningImage returns the values that keep the image of a CloudNativePG cluster. With Helm, the chart looks it up.
+func (e *Engine) runningImage(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *parent) (values, error) {
+	at := slices.IndexFunc(p.objects, func(r ref) bool { return r.gvk().GroupKind() == cloudNativePG })
+	if at < 0 {
+		return values{}, nil
+	}
+	cluster, err := e.live(ctx, p.objects[at], ws.Namespace, nil)
+	if cluster == nil {
+		return values{}, err
+	}
+	name, _, err := unstructured.NestedString(cluster.Object, "spec", "imageName")
+	return values{"postgres": values{"cloudnativepg": values{"imageName": name}}}, err
+}
+
 // stays decides whether the stack stays at its version for now, and then returns the state of the
 // existing objects. Otherwise it records the start of the upgrade in p.
 func (e *Engine) stays(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *parent) (State, bool, error) {
@@ -124,11 +145,7 @@ func (e *Engine) stays(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *paren
 	if err != nil {
 		return State{}, false, err
 	}
-	live, err := e.liveOf(ctx, ws, p.objects)
-	if err != nil {
-		return State{}, false, err
-	}
-	state, err := e.stateOf(ctx, ws, live)
+	state, err := e.check(ctx, ws, p)
 	if err != nil {
 		return State{}, false, err
 	}
@@ -350,20 +367,20 @@ func unstructuredOf(o client.Object, r ref) (*unstructured.Unstructured, error) 
 	return found, nil
 }
 
-// liveOf returns the objects that exist in the cluster.
-func (e *Engine) liveOf(ctx context.Context, ws *v1alpha1.NoteWorkspace, objects []ref) ([]*unstructured.Unstructured, error) {
+// check returns the state of the objects that exist, and changes nothing.
+func (e *Engine) check(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *parent) (State, error) {
 	secrets := e.secrets(ws)
 	var found []*unstructured.Unstructured
-	for _, r := range objects {
+	for _, r := range p.objects {
 		o, err := e.live(ctx, r, ws.Namespace, secrets)
 		if err != nil {
-			return nil, err
+			return State{}, err
 		}
 		if o != nil {
 			found = append(found, o)
 		}
 	}
-	return found, nil
+	return e.stateOf(ctx, ws, found)
 }
 
 // assess returns the stack's state. When the stack is ready, it records its revision.

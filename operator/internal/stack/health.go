@@ -9,6 +9,8 @@ import (
 	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"noteworks.dev/operator/internal/outage"
 )
 
 // A finding is a problem of an object, with its severity.
@@ -123,59 +125,11 @@ func ofClaim(c *corev1.PersistentVolumeClaim) []finding {
 
 // ofPod returns a pod's problem, if it will not solve itself.
 func ofPod(p *corev1.Pod) []finding {
-	if p.DeletionTimestamp != nil {
-		return nil // is being deleted
+	found := outage.Diagnose(p)
+	if !found.Lasting {
+		return nil
 	}
-	for _, c := range p.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
-			rank := failing
-			if strings.Contains(c.Message, "PersistentVolumeClaim") {
-				rank = starting // the claim has a better message
-			}
-			return []finding{{rank, PodsFailing, fmt.Sprintf("no node can run pod %s: %s", p.Name, c.Message)}}
-		}
-	}
-	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
-		if text := ofContainer(c); text != "" {
-			return []finding{{failing, PodsFailing, fmt.Sprintf("pod %s: container %s %s", p.Name, c.Name, text)}}
-		}
-	}
-	return nil
-}
-
-// ofContainer returns why a container does not run, and what to do. It is empty if the container
-// runs or is starting. The text is the same for each restart.
-func ofContainer(c corev1.ContainerStatus) string {
-	if c.Ready {
-		return ""
-	}
-	waits := ""
-	if c.State.Waiting != nil {
-		waits = c.State.Waiting.Reason
-	}
-	last := c.LastTerminationState.Terminated
-	switch {
-	case last != nil && last.Reason == "OOMKilled":
-		return "needs more memory than its limit (OOMKilled): raise limits.memory in spec.dedicated.resources"
-	case slices.Contains([]string{"ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull"}, waits):
-		return fmt.Sprintf("waits for the image %s, which cannot be pulled (ImagePullBackOff): check the registry, the tag and the pull secrets", c.Image)
-	case waits == "CrashLoopBackOff", last != nil && last.ExitCode != 0 && c.RestartCount >= manyRestarts:
-		return fmt.Sprintf("keeps crashing (CrashLoopBackOff%s): see its log", exit(last))
-	case slices.Contains([]string{"CreateContainerConfigError", "CreateContainerError", "RunContainerError"}, waits):
-		return fmt.Sprintf("waits: %s: %s", waits, c.State.Waiting.Message)
-	}
-	return ""
-}
-
-// manyRestarts is the number of restarts from which a container counts as crashing. Fewer are
-// normal while its dependencies start.
-const manyRestarts = 3
-
-func exit(t *corev1.ContainerStateTerminated) string {
-	if t == nil {
-		return ""
-	}
-	return fmt.Sprintf(", exit code %d", t.ExitCode)
+	return []finding{{failing, PodsFailing, "pod " + p.Name + " " + found.Cause + outage.BeforeToDo + found.ToDo}}
 }
 
 func held(finalizers []string) string {

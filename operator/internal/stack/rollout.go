@@ -8,7 +8,11 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"noteworks.dev/operator/api/v1alpha1"
 )
 
 // A member is a stack as the upgrade order sees it.
@@ -69,16 +73,25 @@ func (w rollout) decide(self string, fleet []member, now time.Time) (goes bool, 
 		versionOf(w.target), done, len(fleet), w.atOnce, before)
 }
 
-// fleet returns all dedicated stacks that have a workspace.
+// fleet returns all dedicated stacks that have a workspace, except those that the operator may not change.
 func (e *Engine) fleet(ctx context.Context) ([]member, error) {
 	var parents corev1.ConfigMapList
 	if err := e.client.List(ctx, &parents, client.HasLabels{Label, setLabel}); err != nil {
 		return nil, fmt.Errorf("list the stacks: %w", err)
 	}
+	var all v1alpha1.NoteWorkspaceList
+	if err := e.client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("list the workspaces: %w", err)
+	}
+	takesPart := map[types.UID]bool{}
+	for _, ws := range all.Items {
+		state := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionStackReady)
+		takesPart[ws.UID] = !ws.IsPaused() && (state == nil || state.Reason != NamespaceNotAllowed)
+	}
 	var found []member
 	for i := range parents.Items {
 		p := parentIn(&parents.Items[i])
-		if p.owner == "" || parents.Items[i].Annotations[toolingAnnotation] != tooling {
+		if !takesPart[p.ownerUID] || parents.Items[i].Annotations[toolingAnnotation] != tooling {
 			continue
 		}
 		found = append(found, member{

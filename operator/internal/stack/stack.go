@@ -19,23 +19,41 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Reasons of a State. They are the reasons of the condition StackReady.
+// Reasons of a State. They are the reasons of the condition StackReady. Their comments are in
+// docs/reference/conditions.md, too; package condition explains those without one.
 const (
-	Ready          = "StackReady"
-	Progressing    = "Progressing"
-	PodsFailing    = "PodsFailing"
+	// The dedicated stack is running.
+	Ready = "StackReady"
+	// The stack is starting or changing; the message names what is missing. (Reconciling)
+	Progressing = "Progressing"
+	// The message names a failing pod and the reason.
+	PodsFailing = "PodsFailing"
+	// A volume is missing. Check the storage class and the free space. (Reconciling)
 	VolumesPending = "VolumesPending"
-	Invalid        = "StackInvalid"
-	SecretMissing  = "SecretMissing"
-	Suspended      = "Suspended"
-	Suspending     = "Suspending"
-	Upgrading      = "Upgrading"
-	UpgradeQueued  = "UpgradeQueued"
-	UpgradeHeld    = "UpgradeHeld"
-	SlugTaken      = "SlugTaken"
-	Removing       = "StackRemoving"
-	Removed        = "StackRemoved"
+	// The spec cannot be rendered, or would replace the database; the message names the field or object.
+	Invalid       = "StackInvalid"
+	SecretMissing = "SecretMissing"
+	Suspended     = "Suspended"
+	// The stack's pods are stopping. (Reconciling)
+	Suspending = "Suspending"
+	// The stack is being upgraded. (Reconciling)
+	Upgrading = "Upgrading"
+	// Other stacks are upgraded first.
+	UpgradeQueued = "UpgradeQueued"
+	// The upgrade of another stack failed. Repair that one first.
+	UpgradeHeld = "UpgradeHeld"
+	SlugTaken   = "SlugTaken"
+	// The stack is being removed.
+	Removing = "StackRemoving"
+	// The stack is gone.
+	Removed = "StackRemoved"
 )
+
+// IsStopped reports whether a reason is that of a stack whose pods have stopped, or are stopping.
+func IsStopped(reason string) bool { return reason == Suspended || reason == Suspending }
+
+// NamespaceNotAllowed is the reason of StackReady if the operator may not apply the stack.
+const NamespaceNotAllowed = "NamespaceNotAllowed"
 
 // ReadyMessage is the message for the reason Ready.
 const ReadyMessage = "the stack is running"

@@ -58,6 +58,9 @@ func (j *Jobs) credentials(ctx context.Context, t Task) (map[string][]byte, erro
 	}
 	var secret corev1.Secret
 	err := j.Client.Get(ctx, client.ObjectKey{Namespace: t.Workspace.Namespace, Name: t.Bucket.SecretRef.Name}, &secret)
+	if apierrors.IsForbidden(err) {
+		return nil, problem(err.Error())
+	}
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}

@@ -119,7 +119,7 @@ func Moved(f plan.Facts, progress Progress) metav1.Condition {
 		}
 		const giveUp = "before step 5, set spec.isolation back"
 		return progress.condition("Move"+string(m.Step), message, condition.ReasonMoveStalled, giveUp)
-	case spec.Isolation != f.Record.Isolation && !spec.Suspended:
+	case spec.Isolation != f.Record.Isolation && !spec.Suspended && !f.Paused():
 		return condition.False(condition.ReasonMovePreparing, joined("a move is about to begin", progress.Detail))
 	}
 	return metav1.Condition{}

@@ -85,7 +85,7 @@ func (w Workflow) checkArchive(ctx context.Context) error {
 	return nil
 }
 
-var errNoteService = errors.New("the note service does not respond, or the stack is older than release 0.5.0")
+var errNoteService = errors.New("the note service does not respond")
 
 func (w Workflow) closePresent(ctx context.Context) error {
 	have, err := w.Site.MarkUnavailable(ctx, w.Have, w.Record.WorkspaceID)

@@ -3,6 +3,12 @@
 //
 // Each call runs one step and advances the record, which the caller saves. A step acts only after the record has
 // it, and can be repeated, so any operator can continue.
+//
+// A recovery's request id is stored with the data, so each request runs once. If an object names an archive, but has
+// neither data nor a record, the request may be an old one, and the workspace stays DataMissing until it gets a new
+// id. A suspended workspace stays closed during a recovery, but its dedicated stack runs. A restore into a name with
+// retained data is refused, and that data stays. Deleting the object during a move cancels or finishes the move, and
+// then applies the deletion policy.
 package workflow
 
 import (

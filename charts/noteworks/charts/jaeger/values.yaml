@@ -38,6 +38,8 @@ storage:
     # When there are more, the oldest are deleted. 2,000 traces of a shared note (about 25 spans
     # each) take about 100 MB.
     maxTraces: 2000
+  # The trace of a share takes 28 kB, so 5 GiB hold about 180,000 changes. That was measured by sending one such trace
+  # 5,000 times to Jaeger 2.20, which then needed 290 MiB of memory: raise resources as in values-production.yaml.
   badger:
     # Size of the volume. Badger frees space some time after ttl.
     size: 5Gi

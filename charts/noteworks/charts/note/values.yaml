@@ -71,6 +71,7 @@ nats:
 
 # Where the contents of files are stored. Default: the database. While files move, the service needs
 # access to both places.
+# If the old bucket's port is not 443, allow it in networkPolicy.extraEgress.
 files:
   # A bucket, as in FILES_URL (docs/reference/settings.md): s3://BUCKET?region=REGION
   url: ""
@@ -79,6 +80,7 @@ files:
   existingSecret: ""
   # PersistentVolumeClaim, which has the files if url is empty. Pods on several nodes need one that is
   # ReadWriteMany.
+  # With a single pod, the old one stops before the new one starts, so each upgrade causes a short downtime.
   existingClaim: ""
 
 # Tells chats and programs what happens in notes (docs/use/webhooks.md).
@@ -122,10 +124,11 @@ extraVolumeMounts: []
 # More Containers, such as a proxy. They start first and stop last.
 sidecars: []
 
-# The Go runtime's memory limit is 90 % of the container's.
+# 448Mi of the memory limit are for the process that reads attached files for the search. Below 704Mi, files are
+# not read. The Go runtime's memory limit is 90 % of the rest.
 resources:
   requests: {cpu: 50m, memory: 64Mi, ephemeral-storage: 16Mi}
-  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 512Mi}
+  limits: {cpu: "2", memory: 704Mi, ephemeral-storage: 512Mi}
 
 # How a pod stops. Raise delaySeconds if DNS answers are cached for longer (kubeadm's CoreDNS: 30
 # seconds).

@@ -47,6 +47,8 @@ image:
   digest: ""
   # Always, IfNotPresent or Never. Default: global.imagePullPolicy.
   pullPolicy: ""
+# The major version of a single server's data. The chart refuses a tag of another one.
+majorVersion: 18
 # Names of image pull Secrets, as [{name: …}]. Default: global.imagePullSecrets.
 imagePullSecrets: []
 
@@ -68,6 +70,8 @@ settings:
   # DATABASE_MAX_CONNS (16), one for the relay, two for jobs and one probe, for each pod of user and
   # note. During an upgrade each has one more pod.
   max_connections: "150"
+  # With cloudnativepg, the chart sets checkpoint_completion_target to 0.1, so that a new replica waits for at most 30
+  # seconds. If you raise shared_buffers to gigabytes, raise that target, too.
   shared_buffers: 64MB
 
 persistence:
@@ -86,10 +90,13 @@ resources:
 # disk.
 terminationGracePeriodSeconds: 60
 
+# Needs CloudNativePG 1.30 or later. 1.28 and 1.29 can hang when the backup plugin is added to a running cluster (its
+# issue 10981), and older versions refuse the setting failoverQuorum.
 cloudnativepg:
   # Number of servers: one primary, and replicas. From 3, a commit waits for a replica.
   instances: 3
-  # Default: the operator's image.
+  # Default: the image of the running Cluster, or else CloudNativePG's image of the chart's appVersion.
+  # CloudNativePG refuses a new image together with new settings, so change them in two upgrades.
   imageName: ""
   # Additional fields of the Cluster's spec, such as backups. They override the chart's own. With
   # postgresql.synchronous, minSyncReplicas or maxSyncReplicas, the chart adds no synchronous settings.

@@ -267,9 +267,13 @@ topologySpreadConstraints:
 {{- end -}}
 
 {{/* Sets Go's memory limit to 90 % of the container's, so that garbage collection works harder before
-the container is killed. */}}
+the container is killed. The note service leaves 448 MiB to the process that reads files, if 256 MiB remain. */}}
 {{- define "kit.goMemoryLimit" -}}
-{{- with .Values.resources.limits }}{{ with .memory }}{{ div (mul (include "kit.bytes" . | int64) 9) 10 }}{{ end }}{{ end -}}
+{{- with .Values.resources.limits }}{{ with .memory }}
+{{- $bytes := include "kit.bytes" . | int64 }}
+{{- if and (eq $.Chart.Name "note") (ge $bytes (mul 704 1048576)) }}{{ $bytes = sub $bytes (mul 448 1048576) }}{{ end }}
+{{- div (mul $bytes 9) 10 }}
+{{- end }}{{ end -}}
 {{- end -}}
 
 {{/* What a rehearsal sets, whatever other values say. None of these settings deletes anything. */}}

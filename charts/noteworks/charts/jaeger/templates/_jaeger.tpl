@@ -18,7 +18,7 @@ service:
               prometheus:
                 host: 0.0.0.0
                 port: 8888
-                # The alert and the dashboard name its counters with _total, which Jaeger 2.20 would leave out.
+                # The alert and the dashboard name its counters with _total, which Jaeger 2.20 and later would leave out.
                 without_type_suffix: false
     logs:
       level: {{ .Values.logLevel }}

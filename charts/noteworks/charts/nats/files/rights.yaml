@@ -1,4 +1,7 @@
 # What each service may do on NATS, as the services' code declares it (event.RightsOf); a test compares the two.
+# Three permissions are optional. Without $SYS.REQ.USER.INFO and $JS.API.INFO, the permissions and limits are not
+# checked. $JS.ACK.*.*.<stream>.> is needed only on a server with the feature js_ack_fc_v2. The subjects do not depend
+# on a user's name. Consumers ask for a max_ack_pending of 1024, and accept less.
 user:
   publish:
     - "ws.*.user.v1.>"

@@ -3,6 +3,7 @@
 HTTP_ADDR: ":8081"
 RPC_ADDR: ":8082"
 OPS_ADDR: ":8083"
+CACHE_DIR: /var/cache/noteworks
 DATABASE_URL_FILE: /var/run/noteworks/database/url
 {{ include "kit.natsEnvironment" . }}
 {{ include "kit.proxy" . }}

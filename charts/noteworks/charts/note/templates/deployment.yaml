@@ -85,6 +85,7 @@ spec:
             {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
             {{- include "kit.natsMounts" . | trim | nindent 12 }}
+            - {name: cache, mountPath: /var/cache/noteworks}
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
             # The default folder of RPC_CLUSTER_TOKEN_FILE and RPC_CLUSTER_CA_FILE.
             - {name: cluster, mountPath: /var/run/noteworks/cluster, readOnly: true}
@@ -100,6 +101,8 @@ spec:
         {{- include "kit.natsVolumes" (list (include "note.natsSecret" .) .Values.nats) | trim | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.user.audience) | nindent 8 }}
         {{- include "kit.clusterVolume" . | nindent 8 }}
+        - name: cache
+          emptyDir: {sizeLimit: 128Mi}
         {{- with include "note.webhooksSecret" . }}
         - name: webhooks
           secret:

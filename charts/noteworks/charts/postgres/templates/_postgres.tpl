@@ -39,22 +39,24 @@ include '/var/lib/postgresql/18/docker/postgresql.conf'
 {{- end }}
 {{- end -}}
 
-{{/* Stops an upgrade that would replace a running server by one that cannot open its data. */}}
+{{/* Refuses a server that cannot open the data. It needs no cluster, which Argo CD and dedicated stacks do not show. */}}
 {{- define "postgres.checkMajorVersion" -}}
-{{- if and .Release.IsUpgrade .Values.persistence.enabled -}}
-{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "kit.fullname" .) -}}
-{{- if dig "status" "readyReplicas" 0 $set -}}
-{{- $major := "^[^@]*:([0-9]+)([.-][^/@:]*)?$" -}}
-{{- $images := list (first $set.spec.template.spec.containers).image (include "kit.foreignImage" .) -}}
-{{- if and (regexMatch $major (first $images)) (regexMatch $major (last $images)) -}}
-{{- $was := regexReplaceAll $major (first $images) "${1}" -}}
-{{- $is := regexReplaceAll $major (last $images) "${1}" -}}
-{{- if and (eq $was "18") (ne $is $was) -}}
-{{- fail (printf "postgres.image.tag names PostgreSQL %s, which cannot open the data of %s: keep that version" $is $was) -}}
+{{- $named := .Values.image.tag | default .Chart.AppVersion | toString | regexFind "^[0-9]+" -}}
+{{- $major := .Values.majorVersion | default 18 | toString -}}
+{{- if and $named (not .Values.image.digest) (ne $named $major) -}}
+{{- fail (printf "postgres.image.tag names PostgreSQL %s, which cannot open the data of %s: keep that version, or set postgres.majorVersion if the data is of %s" $named $major $named) -}}
 {{- end -}}
 {{- end -}}
+
+{{/* CloudNativePG's own default follows PostgreSQL's latest major version. A Cluster keeps its image: another major
+version would upgrade its data, and CloudNativePG refuses a new image together with new settings. */}}
+{{- define "postgres.clusterImage" -}}
+{{- $running := dict -}}
+{{- if .Capabilities.APIVersions.Has "postgresql.cnpg.io/v1" -}}
+{{- $running = lookup "postgresql.cnpg.io/v1" "Cluster" .Release.Namespace (include "kit.fullname" .) -}}
 {{- end -}}
-{{- end -}}
+{{- $default := printf "ghcr.io/cloudnative-pg/postgresql:%s-system-trixie" .Chart.AppVersion -}}
+{{- .Values.cloudnativepg.imageName | default (dig "spec" "imageName" "" $running) | default $default -}}
 {{- end -}}
 
 {{/* The Cluster's spec. cloudnativepg.spec can override it. */}}
@@ -94,7 +96,7 @@ include '/var/lib/postgresql/18/docker/postgresql.conf'
 {{- with get $pod.affinity "podAntiAffinity" }}{{ $_ := set $spec.affinity "additionalPodAntiAffinity" . }}{{ end -}}
 {{- with $pod.podLabels }}{{ $_ := merge $spec.inheritedMetadata.labels . }}{{ end -}}
 {{- with $pod.podAnnotations }}{{ $_ := set $spec.inheritedMetadata "annotations" . }}{{ end -}}
-{{- with .Values.cloudnativepg.imageName }}{{ $_ := set $spec "imageName" . }}{{ end -}}
+{{- if not (hasKey .Values.cloudnativepg.spec "imageCatalogRef") }}{{ $_ := set $spec "imageName" (include "postgres.clusterImage" .) }}{{ end -}}
 {{- with $pod.priorityClassName }}{{ $_ := set $spec "priorityClassName" . }}{{ end -}}
 {{- with .Values.imagePullSecrets | default (dig "imagePullSecrets" list (.Values.global | default dict)) }}{{ $_ := set $spec "imagePullSecrets" . }}{{ end -}}
 {{- $own := .Values.cloudnativepg.spec -}}

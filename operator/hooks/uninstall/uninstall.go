@@ -1,16 +1,17 @@
-package server
+// Package uninstall is the hook that runs before `helm uninstall`.
+package uninstall
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -19,17 +20,13 @@ import (
 	"noteworks.dev/operator/internal/claim"
 )
 
-// MayUninstall returns an error that says what to do if workspaces would wait for ever for an
+// Run returns an error that says what to do if workspaces would wait for ever for an
 // operator that is gone.
-func MayUninstall(ctx context.Context) error {
+func Run(ctx context.Context, _ func(string) string, _ io.Writer) error {
 	cluster, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("the cluster: %w", err)
 	}
-	return mayUninstall(ctx, cluster)
-}
-
-func mayUninstall(ctx context.Context, cluster *rest.Config) error {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		return err

@@ -1,4 +1,4 @@
-package server
+package secrets
 
 import (
 	"context"
@@ -10,15 +10,13 @@ import (
 
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
-
-	"noteworks.dev/operator/internal/secrets"
 )
 
-// CreateSecrets creates the Secrets that the variable SECRETS describes, in SECRETS_NAMESPACE. It
+// Run creates the Secrets that the variable SECRETS describes, in SECRETS_NAMESPACE. It
 // tries for two minutes: the pod's rights and network policy may take a moment, and so may a Secret
 // that another controller provides.
-func CreateSecrets(ctx context.Context, getenv func(string) string, logs io.Writer) error {
-	var described []secrets.Description
+func Run(ctx context.Context, getenv func(string) string, logs io.Writer) error {
+	var described []Description
 	if err := json.Unmarshal([]byte(getenv("SECRETS")), &described); err != nil {
 		return fmt.Errorf("SECRETS: %w", err)
 	}
@@ -33,7 +31,7 @@ func CreateSecrets(ctx context.Context, getenv func(string) string, logs io.Writ
 	}
 	log, end := slog.New(slog.NewJSONHandler(logs, nil)), time.Now().Add(2*time.Minute)
 	for said := ""; ; {
-		err := secrets.Apply(ctx, api.Secrets(getenv("SECRETS_NAMESPACE")), described)
+		err := Apply(ctx, api.Secrets(getenv("SECRETS_NAMESPACE")), described)
 		if err == nil {
 			log.InfoContext(ctx, "the Secrets exist", slog.Int("count", len(described)))
 		}

@@ -22,7 +22,8 @@ func TestWhatTheLibraryExpectsItselfIsNoError(t *testing.T) {
 		{"leader election lost", "problem running manager", "ERROR"},
 	} {
 		var out strings.Builder
-		logr.FromSlogHandler(newLog(&out, slog.LevelInfo).Handler()).WithName("events").Error(errors.New(c.err), c.message)
+		log := logr.FromSlogHandler(quiet{slog.NewJSONHandler(&out, nil)})
+		log.WithName("events").Error(errors.New(c.err), c.message)
 		if !strings.Contains(out.String(), `"level":"`+c.want+`"`) {
 			t.Errorf("%s: %s is logged as %s", c.message, c.err, out.String())
 		}

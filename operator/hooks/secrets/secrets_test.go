@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"noteworks.dev/charts"
+	"noteworks.dev/operator/hooks/secrets"
 	"noteworks.dev/operator/internal/apitest"
-	"noteworks.dev/operator/internal/secrets"
 )
 
 // highlyAvailable are values with which Secrets repeat the passwords of others.
