@@ -1,6 +1,7 @@
 // Decides which code loads together. By itself, the bundler makes a file for each set of modules
 // that two lazy parts share, and a note then needs about a hundred.
 import type { Plugin } from 'vite'
+import { isOfLibrary, onDemand } from './vite.libraries.ts'
 
 /**
  * Each chunk has these modules and their imports, except those of the chunks above it.
@@ -9,12 +10,14 @@ import type { Plugin } from 'vite'
 const chunks: Record<string, string[]> = {
   base: [
     'api/http.ts',
+    'features/files/name.ts',
     'i18n/reader.ts',
     'lib/markdown/day.ts',
     'lib/markdown/emphasis.ts',
     'lib/markdown/formulas.ts',
     'lib/markdown/named.ts',
     'lib/markdown/frontMatter.ts',
+    'lib/markdown/text.ts',
     'lib/markdown/view.ts',
     'pages/search/highlight.ts',
     'ui/clipboard.ts',
@@ -29,14 +32,17 @@ const chunks: Record<string, string[]> = {
     'features/reader/fit.ts',
     'lib/markdown/copy.ts',
     'lib/markdown/diagrams.ts',
+    'lib/markdown/embeds.ts',
     'ui/file.ts',
   ],
   codemirror: ['lib/markdown/code.ts', '@codemirror/autocomplete/dist/index.js'],
-  app: ['App.vue', 'router.ts', 'pages/shell/AppShell.vue', 'pages/note-list/NotesPage.vue'],
+  app: ['App.vue', 'router.ts', 'pages/shell/AppShell.vue', 'pages/home/HomePage.vue', 'pages/note-list/NotesPage.vue'],
   // Loads right after the first page.
   shell: [
     'data/offline/kept.ts',
     'features/comments/CommentsButton.vue',
+    'features/device/DeviceStatus.vue',
+    'features/device/fallback.ts',
     'features/sharing/PublicMark.vue',
     'pages/members/OpenDoorBanner.vue',
     'pages/members/SelfJoinBanner.vue',
@@ -44,7 +50,12 @@ const chunks: Record<string, string[]> = {
     'pages/search/SearchPalette.vue',
     'pages/shell/longPaste.ts',
   ],
-  editor: ['data/saving/session.ts', 'features/comments/CommentedView.vue', 'features/editor/MarkdownEditor.vue'],
+  editor: [
+    'data/saving/session.ts',
+    'features/comments/CommentedView.vue',
+    'note-page/MarkdownEditor.vue',
+    'note-page/NoteFiles.vue',
+  ],
   yaml: ['lib/properties/read.ts', 'lib/properties/set.ts'],
   // Reka UI would fetch a popover's content when it opens, and what is typed until then would be lost.
   popover: ['Popover/PopoverContent.js', 'dist/PopoverContentNonModal.js'],
@@ -58,8 +69,9 @@ export const groups = Object.entries(chunks).map(([name, modules]) => ({
 
 // The service worker downloads the files in assets for everybody, and those in its folders only when they are used.
 
-export function chunkFileNames({ facadeModuleId }: { facadeModuleId?: string | null }): string {
-  const id = facadeModuleId ?? ''
+export function chunkFileNames(chunk: { facadeModuleId?: string | null; moduleIds: string[] }): string {
+  if (chunk.moduleIds.some(isOfLibrary)) return `${onDemand}/[name]-[hash].js`
+  const id = chunk.facadeModuleId ?? ''
   const language = /\/i18n\/locales\/([^/]+)\//.exec(id)?.[1]
   if (language) return `assets/locales/${language}-[name]-[hash].js`
   const isOptional = /@codemirror\/(?:lang-|legacy-modes)|drawFormulas|gemoji|\/export\/(?:word\/|detect)/.test(id)
@@ -67,6 +79,7 @@ export function chunkFileNames({ facadeModuleId }: { facadeModuleId?: string | n
 }
 
 export function assetFileNames({ names }: { names: string[] }): string {
+  if (names.some((name) => /^(?:Assistant-|pdf\.worker)/.test(name))) return `${onDemand}/[name]-[hash][extname]`
   const isFurtherSubset = names.some((name) => /^inter-(?!latin-wght).*\.woff2$/.test(name))
   return isFurtherSubset ? 'assets/fonts/[name]-[hash][extname]' : 'assets/[name]-[hash][extname]'
 }

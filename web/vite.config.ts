@@ -5,6 +5,7 @@ import vue from '@vitejs/plugin-vue'
 import { VitePWA } from 'vite-plugin-pwa'
 import { defineConfig } from 'vitest/config'
 import { assetFileNames, chunkFileNames, groups, markdownWithoutHtml } from './vite.chunks.ts'
+import { libraries, onDemand } from './vite.libraries.ts'
 
 const backend = process.env.BASE_URL ?? 'http://localhost:8080'
 
@@ -19,13 +20,18 @@ export default defineConfig({
   plugins: [
     vue(),
     markdownWithoutHtml,
+    libraries,
     tailwindcss(),
     VitePWA({
       strategies: 'injectManifest',
       srcDir: 'src/worker',
       filename: 'sw.ts',
       injectRegister: false,
-      injectManifest: { globPatterns: ['assets/**/*.{js,css,woff2}'], rollupFormat: 'iife' },
+      injectManifest: {
+        globPatterns: ['assets/**/*.{js,css,woff2}'],
+        globIgnores: [`${onDemand}/**`],
+        rollupFormat: 'iife',
+      },
       manifest: false, // a file in public, for the app alone
     }),
   ],
@@ -54,9 +60,8 @@ export default defineConfig({
     // One style sheet: if a late component's style sheet fails to load, Vite does not retry it and
     // shows the component without styles.
     cssCodeSplit: false,
-    // In kB. The editor is one chunk that loads with the first note; scripts/check-size.mjs checks
-    // the size of the first page.
-    chunkSizeWarningLimit: 600,
+    // In kB, for Excalidraw. scripts/check-size.mjs checks the size of the first page.
+    chunkSizeWarningLimit: 1_200,
   },
   worker: {
     format: 'es',

@@ -29,6 +29,7 @@ it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, and writes with
     await ben.type(value)
   }
   await ben.type(keys.enter)
+  await ben.click('//a[normalize-space()="All notes"]')
   await ben.find('//section[@aria-label="List of notes"]')
 
   await ann.writes('Lunch', '> [!tip] Run `make`\n\n| a | b |\n| - | - |\n| c | d |\n\nWe have')

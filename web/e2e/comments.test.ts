@@ -1,10 +1,27 @@
 import { describe, expect, it } from 'vitest'
+import { hand } from './picture'
 import { eventually, type Person, sharedBrowser } from './world'
 
 const { signedUp } = sharedBrowser()
 
+/** The editor puts a script's selection back if it draws before it has read that, as it does when others type. */
+async function selectsBy({ page }: Person, words: string, select: () => Promise<void>) {
+  await eventually(async () => {
+    await select()
+    const selected = await page.evaluate(async () => {
+      for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)
+      const content = getSelection()!.getRangeAt(0).cloneContents()
+      content.querySelectorAll('[contenteditable=false]').forEach((widget) => widget.remove())
+      return content.textContent
+    })
+    expect(selected).toBe(words)
+  })
+}
+
 /** Selects words in the editor or in the reading view. */
-async function selects({ page }: Person, words: string) {
+const selects = (person: Person, words: string) => selectsBy(person, words, () => setSelection(person, words))
+
+async function setSelection({ page }: Person, words: string) {
   const text = page.locator('.cm-content, article.prose').first()
   await text.getByText(words.split(' ')[0]!).first().waitFor()
   await text.evaluate((content, wanted) => {
@@ -84,6 +101,9 @@ describe('suggestions', () => {
     await ann.page.setViewportSize({ width: 375, height: 740 })
     await ann.expectAccessibleInLightAndDark('new-suggestion-narrow')
     await ann.page.setViewportSize({ width: 1440, height: 900 })
+    await ann.cursorAfter('with cake')
+    await ann.types('s')
+    await ann.sees('Saved')
     await ann.page.getByRole('textbox', { name: 'Insert' }).press('ControlOrMeta+Enter')
     await eventually(async () => expect(await ben.page.locator('article.prose').first().textContent()).toMatch(/^Today: .*We launch/))
     await thread(ann, 'Today').getByRole('button', { name: 'Accept' }).click()
@@ -95,6 +115,21 @@ describe('suggestions', () => {
 })
 
 describe('comments', () => {
+  it('keep a dropped file out of the note, and are sent with the link that was just typed', async () => {
+    const ann = await signedUp('Ann')
+    const { page } = ann
+    await ann.writes('Plan', 'Some text')
+    await selects(ann, 'text')
+    await page.locator('[data-test=comment-on-selection]').click()
+    const field = page.getByRole('textbox', { name: 'Write a comment' })
+    await hand(field, 'drop', { name: 'private.csv', mimeType: 'text/csv', buffer: Buffer.from('') })
+    await field.pressSequentially('see www.example.org')
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await thread(ann, 'see').getByRole('link', { name: 'www.example.org' }).waitFor()
+    await field.waitFor({ state: 'detached' })
+    expect(await ann.text()).toBe('Some text')
+  })
+
   it('stay with their words while others type, and go when they are resolved', async () => {
     const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Launch ${Date.now()}`
@@ -120,7 +155,7 @@ describe('comments', () => {
     await ben.page.getByRole('textbox', { name: 'Reply' }).fill('Yes, the office is booked.')
     await ben.page.reload() // what is typed stays on the device
     await ben.page.getByRole('button', { name: 'Comments: one open thread' }).click()
-    expect(await ben.page.getByRole('textbox', { name: 'Reply' }).inputValue()).toBe('Yes, the office is booked.')
+    expect(await ben.page.getByRole('textbox', { name: 'Reply' }).textContent()).toBe('Yes, the office is booked.')
     await thread(ben, 'on Monday').locator('form').getByRole('button', { name: 'Reply' }).click()
 
     await thread(ann, 'on Monday').getByText('Yes, the office is booked.').waitFor()
@@ -129,10 +164,12 @@ describe('comments', () => {
     await thread(ben, 'on Monday').getByRole('button', { name: '🎉' }).waitFor()
     await ann.expectAccessibleInLightAndDark('comments')
 
-    await ann.page.locator('.nw-comment').evaluateAll((marks) => {
-      marks[0]!.closest<HTMLElement>('.cm-content')!.focus()
-      getSelection()!.setBaseAndExtent(marks[0]!, 0, marks.at(-1)!, 1)
-    })
+    await selectsBy(ann, 'on Monday', () =>
+      ann.page.locator('.nw-comment').evaluateAll((marks) => {
+        marks[0]!.closest<HTMLElement>('.cm-content')!.focus()
+        getSelection()!.setBaseAndExtent(marks[0]!, 0, marks.at(-1)!, 1)
+      }),
+    )
     await ann.page.keyboard.press('Delete')
     await thread(ben, 'which is no longer in the text').waitFor()
     await ann.page.keyboard.press('ControlOrMeta+z')
@@ -186,7 +223,7 @@ describe('comments', () => {
     await ann.page.getByRole('option', { name: ben.account.name }).waitFor()
     await ann.expectAccessibleInLightAndDark('mention')
     await ann.page.keyboard.press('Enter')
-    expect(await field.inputValue()).toBe(`Please check, @${ben.account.name} `)
+    expect(await field.textContent()).toBe(`Please check, @${ben.account.name} `)
     await ann.page.getByRole('button', { name: 'Comment', exact: true }).click()
     const begin = Date.now()
     const news = ben.page.locator('[data-test=notification]').filter({ hasText: 'mentioned you' })
@@ -228,7 +265,7 @@ describe('comments', () => {
     await ann.page.getByRole('button', { name: 'Read' }).click()
     await ann.page.getByRole('article').getByRole('link', { name: 'Packing list' }).click()
     await eventually(async () => expect(await ann.title.inputValue()).toBe('Packing list'))
-    await ann.page.getByRole('button', { name: 'Outline, history and access' }).click()
+    await ann.page.getByRole('button', { name: 'Outline and history' }).click()
     const back = ann.page.getByRole('region', { name: 'Linked from' }).getByRole('link', { name: 'Trip' })
     await back.waitFor()
     await ann.expectAccessibleInLightAndDark('linked-from')

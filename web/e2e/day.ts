@@ -86,7 +86,7 @@ async function signsUp(ann: Hands) {
 }
 
 async function writes(ann: Hands, title: string) {
-  await ann.click('//button[@aria-label="New note"]')
+  await ann.click('//button[@aria-label="New note" or starts-with(normalize-space(), "New note")]')
   await ann.find(text)
   await ann.type(`${title}${keys.enter}${sentence}${keys.enter}Thanks`)
   await ann.find(line('Thanks'))
@@ -114,12 +114,12 @@ async function comments(ann: Hands, ben: Person) {
   await selectsLastWord(ann)
   await ann.click('//*[@data-test="comment-on-selection"]')
   await ann.type(question) // without waiting for the field
-  await ann.find(`${panel}//textarea`)
+  await ann.find(`${panel}//*[@role="textbox"]`)
   await isUncovered(ann, line(sentence))
   await ann.screenshot('comment')
   await ann.type(keys.escape)
   await ann.click(words)
-  await ann.find(`${panel}//textarea`)
+  await ann.find(`${panel}//*[@role="textbox"]`)
   await ann.type(' Ask @Ben')
   await ann.click(`//*[@role="option"][contains(., "${ben.account.name}")]`)
   await ann.click(`${panel}//button[@type="submit"]`)

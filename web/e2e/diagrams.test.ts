@@ -47,7 +47,7 @@ it('is printed also if it was never on the screen', async () => {
   await page.pdf({ path: 'screenshots/diagram.pdf', preferCSSPageSize: true })
 })
 
-it('is drawn on the page for a public link, where a wide one scrolls', async () => {
+it('is drawn on the page for a public link, where a wide one fits a phone', async () => {
   const ann = await signedUp('Ann')
   await ann.writes('Shared', `\`\`\`mermaid\nflowchart LR\n${Array.from({ length: 9 }, (_, index) => `n${index}[Step ${index}] --> n${index + 1}`).join('\n')}\n\`\`\``)
   await ann.page.getByRole('button', { name: 'Share', exact: true }).first().click()

@@ -209,7 +209,7 @@ it('has links to its headings, which stay in the tab', async () => {
   await page.reload()
   await ann.body.waitFor()
   await isAtTop('Schluß und Ende')
-  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('button', { name: 'Outline and history' }).click()
   await page.getByRole('tabpanel').getByRole('link', { name: '中文' }).click()
   await isAtTop('中文')
 })

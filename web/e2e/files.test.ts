@@ -54,6 +54,43 @@ describe('files in a note', () => {
     await eventually(async () => expect(await ben.page.locator('audio').evaluate((player) => (player as HTMLAudioElement).duration)).toBeGreaterThan(0))
   })
 
+  it('arrive anywhere on the note, whatever else the clipboard has, and keep their names', async () => {
+    const ann = await signedUp('Ann')
+    const { page } = ann
+    await ann.writes('Budget', 'First')
+    const file = (name: string, mimeType = 'text/csv') => ({ name, mimeType, buffer: Buffer.from('a,b') })
+    const has = (text: string) => eventually(async () => expect(await ann.text()).toContain(text))
+    await hand(ann.body, 'paste', file('image.png', 'image/png'), { 'text/plain': 'Memo', 'text/html': '<p>Memo</p>' })
+    await has('Memo')
+    await hand(ann.body, 'paste', file('Plän.csv'), { 'text/plain': '/home/ann/Plän.csv' })
+    await has('[Plän.csv]')
+    await page.keyboard.press('ControlOrMeta+a')
+    await hand(page.getByRole('textbox', { name: 'Title' }), 'paste', file('title.csv'))
+    await has('[title.csv]')
+    await has('Memo')
+    await page.getByRole('button', { name: 'Read', exact: true }).click()
+    await hand(page.locator('[data-test=note-scroll]'), 'drop', file('margin.csv'))
+    await has('[margin.csv]')
+    await page.getByRole('button', { name: /^Comments/ }).click()
+    await page.getByRole('button', { name: 'Comment on the note' }).click()
+    const comment = page.getByRole('textbox', { name: 'Write a comment' })
+    await hand(comment, 'drop', file('comment.csv'))
+    await page.getByText('A file cannot be added here.').first().waitFor()
+    expect(await comment.textContent()).not.toContain('a,b')
+    await page.getByRole('button', { name: 'Close this panel' }).click()
+    expect(await ann.text()).not.toMatch(/image\.png|home|comment/)
+
+    await ann.cursorAfter('Plän.cs')
+    await page.keyboard.type(' of May ')
+    await eventually(async () => expect(await waiting(page)).toBe(0))
+    await ann.sees('Saved')
+    await page.reload()
+    await page.getByRole('button', { name: 'Read', exact: true }).click()
+    const saved = page.waitForEvent('download')
+    await page.getByRole('article').getByRole('button', { name: 'of May' }).click()
+    expect((await saved).suggestedFilename()).toBe('Plän.csv')
+  })
+
   it('are pasted and dropped, and open in place on a phone', async () => {
     const ann = await at(newAccount('Ann'), {
       viewport: { width: 390, height: 844 },
@@ -113,7 +150,8 @@ describe('files in a note', () => {
     await walk.click()
     await eventually(async () => expect(await page.locator('video').evaluate((player) => (player as HTMLVideoElement).videoWidth)).toBe(300))
     await page.getByRole('button', { name: 'plan.pdf' }).click()
-    await page.locator('iframe[title="plan.pdf"][src^="blob:"]').waitFor()
+    await page.getByRole('dialog', { name: 'plan.pdf' }).getByRole('button', { name: 'Save the file' }).waitFor()
+    await ann.closesDialog()
     await page.locator('video').evaluate((player) => player.scrollIntoView())
     await ann.screenshot('files-phone-reading')
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
@@ -180,7 +218,7 @@ describe('files in a note', () => {
     await offline(false)
 
     const page = await ann.page.context().newPage()
-    await page.goto('/')
+    await page.goto('/recent')
     await page.locator('[data-list-item]').filter({ hasText: title }).click()
     await eventually(async () => expect(await waiting(page)).toBe(0), 40_000)
     const answer = page.waitForResponse((one) => one.url().includes('/api/v1/files/') && one.ok())

@@ -44,7 +44,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await owner.page.getByRole('dialog').getByRole('button', { name: 'Revoke link' }).click()
   await owner.page.getByText('Invite a whole team with one link.').waitFor()
 
-  await owner.page.goto('/')
+  await owner.page.goto('/recent')
   await owner.writes('Beds', 'Peas.')
   await owner.shares(ben.account, 'can edit')
   await owner.closesDialog()
@@ -57,7 +57,8 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
 
   await owner.opens('Try this with a colleague')
   await owner.page.goto('/')
-  await eventually(async () => expect(await owner.title.inputValue(), 'the last note, not the newest').toBe('Try this with a colleague'))
+  const opened = owner.page.getByRole('region', { name: 'Opened last' }).getByRole('link').first()
+  await opened.getByText('Try this with a colleague').click()
   await owner.page.getByRole('button', { name: 'Create a space', exact: true }).waitFor()
   expect(await owner.page.getByText('Import your notes').count()).toBe(0)
   await Promise.all([owner.page.goto('about:blank'), ben.page.goto('about:blank')])
@@ -69,6 +70,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await owner.page.getByLabel('Also revoke my API tokens, webhooks and public links').check()
   await owner.screenshot('new password')
   await owner.page.getByRole('button', { name: 'Save and sign in' }).click()
+  await owner.isIn()
   await owner.row('Beds').waitFor()
 })
 

@@ -97,11 +97,11 @@ describe('a public link', () => {
     const { page } = reader
     await page.goto(address)
     await page.getByLabel('Your name').fill('Lena')
-    await page.getByLabel('Write a comment').fill('Is the soup **vegan**?')
+    await page.getByLabel('Write a comment').fill('Is the soup 2*3*4 dl?')
     await page.reload() // what is typed stays in the tab
     await page.getByLabel('Your name').fill('Lena')
     await page.getByRole('button', { name: 'Send' }).click()
-    await page.getByRole('article').getByText('vegan', { exact: true }).waitFor()
+    await page.getByRole('article').getByText('Is the soup 2*3*4 dl?').waitFor()
     expect(await page.getByLabel('Write a comment').inputValue()).toBe('')
 
     await ann.page.getByRole('button', { name: 'Comments: one open thread' }).click()
@@ -112,7 +112,7 @@ describe('a public link', () => {
     await ann.page.getByRole('textbox', { name: 'Reply' }).fill('It is.')
     await thread.getByText('Visitors can read this').waitFor()
     await thread.locator('form').getByRole('button', { name: 'Reply' }).click()
-    await thread.getByText('It is.').waitFor()
+    await thread.getByRole('listitem').getByText('It is.').waitFor()
     await page.reload()
     await page.getByRole('button', { name: 'Reply' }).click()
     await page.getByLabel('Reply').fill('Lovely!')

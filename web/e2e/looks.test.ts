@@ -70,11 +70,11 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
 
     if (width < 768) {
       await page.getByRole('button', { name: 'More about this note' }).click()
-      await page.getByRole('menuitem', { name: 'Outline, history and access' }).click()
+      await page.getByRole('menuitem', { name: 'Outline and history' }).click()
     } else {
-      await page.getByRole('button', { name: 'Outline, history and access' }).click()
+      await page.getByRole('button', { name: 'Outline and history' }).click()
     }
-    for (const tab of ['Outline', 'History', 'Access']) {
+    for (const tab of ['Outline', 'History']) {
       await page.getByRole('tab', { name: tab }).click()
       await page.getByRole('tabpanel').getByRole('listitem').first().waitFor()
       await look(`06-${tab.toLowerCase()}`)
@@ -102,8 +102,7 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
     expect(dialog.y + dialog.height, 'the end of a long dialog').toBeLessThan(height)
     await person.closesDialog()
 
-    await page.goto('/')
-    if (name === 'tablet') await page.getByRole('button', { name: 'Back' }).click() // it starts at the last note
+    await page.goto('/recent')
     await person.row('Launch plan').waitFor()
     await look('10-list')
     if (!wide) {
@@ -143,7 +142,7 @@ describe('on a phone', () => {
 
     const back = page.getByRole('button', { name: 'Back' })
     await person.sees('Saved')
-    await page.goto('/')
+    await page.goto('/recent')
     const placeOf = async (title: string) => (await person.row(title).boundingBox())?.y
     await person.row('One').scrollIntoViewIfNeeded()
     const place = await placeOf('One')
@@ -168,7 +167,7 @@ it('a panel that could not be fetched ahead comes when it is opened, and looks a
   await person.writes('Plan', '# First')
   await failed
   await page.unrouteAll()
-  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('button', { name: 'Outline and history' }).click()
   await page.getByRole('tab', { name: 'Outline' }).waitFor()
   expect(await page.locator('.right-rail').evaluate((rail) => getComputedStyle(rail).width)).toBe('368px')
 })
@@ -247,7 +246,7 @@ describe('by keyboard alone', () => {
     const { page } = person
     await person.signsUp()
     await person.writes('Plan', '# First')
-    const details = page.getByRole('button', { name: 'Outline, history and access' })
+    const details = page.getByRole('button', { name: 'Outline and history' })
     await details.press('Enter')
     await page.getByRole('tab', { name: 'Outline' }).and(page.locator(':focus')).waitFor()
     await page.getByRole('button', { name: 'Share', exact: true }).click({ trial: true })

@@ -62,7 +62,7 @@ it('takes the pictures of the manual', async () => {
   await ben.sees('Saved')
   await ben.page.goto('about:blank')
   await page.setViewportSize({ width: 1280, height: 720 })
-  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('button', { name: 'Outline and history' }).click()
   await page.getByRole('tab', { name: 'Comments' }).click()
   await page.getByText('Yes, I told them.').waitFor()
   await save('comments', ann)

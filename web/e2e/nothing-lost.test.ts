@@ -268,7 +268,8 @@ describe('no text is lost', () => {
     const second = await ann.page.context().newPage()
     await ann.page.close({ runBeforeUnload: false })
     await ann.page.context().setOffline(false)
-    await eventually(async () => void (await second.goto('/'))) // the service worker learns of the network a moment later
+    // The service worker learns of the network a moment later.
+    await eventually(async () => void (await second.goto('/recent')))
     await second.locator('[data-list-item]').filter({ hasText: 'Kept' }).click()
     await eventually(async () => expect(await second.locator('.cm-content').innerText()).toContain('Sent words. Unsent words.'))
     await second.locator('[data-test=save-state]').filter({ hasText: 'Saved' }).waitFor()

@@ -32,16 +32,22 @@ export async function film({ page }: Person, name: string): Promise<Chosen> {
 }
 
 /** Hands a file to an element, as the browser does when somebody pastes or drops it there. */
-export function hand(to: Locator, how: 'paste' | 'drop', { name, mimeType, buffer }: Chosen): Promise<void> {
+export function hand(
+  to: Locator,
+  how: 'paste' | 'drop',
+  { name, mimeType, buffer }: Chosen,
+  texts: Record<string, string> = {},
+): Promise<void> {
   return to.evaluate(
-    (element, { how, name, type, bytes }) => {
+    (element, { how, name, type, bytes, texts }) => {
       const data = new DataTransfer()
       data.items.add(new File([new Uint8Array(bytes)], name, { type }))
+      for (const [format, text] of Object.entries(texts)) data.setData(format, text)
       const { right, top } = element.getBoundingClientRect()
       const event = { bubbles: true, cancelable: true }
       element.dispatchEvent(how === 'paste' ? new ClipboardEvent(how, { ...event, clipboardData: data }) : new DragEvent(how, { ...event, dataTransfer: data, clientX: right - 1, clientY: top + 5 }))
     },
-    { how, name, type: mimeType, bytes: [...buffer] },
+    { how, name, type: mimeType, bytes: [...buffer], texts },
   )
 }
 

@@ -241,7 +241,7 @@ it('asks before typing or a restored version publishes a section, also right aft
   await page.getByText('Saved', { exact: true }).waitFor()
   expect(await bodyNow()).toBe(section)
 
-  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('button', { name: 'Outline and history' }).click()
   await page.getByRole('tab', { name: 'History' }).click()
   await page.getByRole('tabpanel').getByRole('listitem').last().getByRole('button').click()
   await page.getByRole('button', { name: 'Restore this version' }).click()

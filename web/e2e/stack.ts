@@ -52,9 +52,12 @@ export async function startStack(
     const stack = await welcome(program)
     const restart = async (meanwhile: () => unknown, signal?: NodeJS.Signals) => {
       await interrupt(program, signal)
-      await meanwhile()
-      program = start(new URL(stack.url).port)
-      await welcome(program)
+      try {
+        await meanwhile()
+      } finally {
+        program = start(new URL(stack.url).port)
+        await welcome(program)
+      }
     }
     return { stack, data, pid: program.pid!, restart, stop: () => stop(program, data) }
   } catch (err) {

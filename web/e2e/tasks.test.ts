@@ -124,6 +124,12 @@ it('today is on the first screen behind many overdue tasks, and a row looks as i
   await page.context().setOffline(true)
   await row.getByText('cannot be changed here while you are offline').waitFor()
   expect(await box(ann, 'Book').first().isDisabled()).toBe(true)
+
+  await page.context().setOffline(false)
+  await box(ann, 'Book').first().click()
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await row.click()
+  await eventually(async () => expect(await ann.text()).toContain(trips))
 })
 
 it('the inbox shows an assigned task with its date, ticks it, and opens the note at a mention', async () => {

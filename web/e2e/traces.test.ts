@@ -32,7 +32,7 @@ async function expectRecorded(link: Locator) {
 }
 
 async function opensVersion({ page }: Person): Promise<Locator> {
-  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('button', { name: 'Outline and history' }).click()
   await page.getByRole('tab', { name: 'History' }).click()
   const panel = page.getByRole('tabpanel')
   await panel.getByRole('listitem').first().getByRole('button').click()

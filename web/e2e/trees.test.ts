@@ -256,6 +256,7 @@ describe('trees', { timeout: 180_000 }, () => {
     await page.getByRole('button', { name: 'From a template', exact: true }).click()
     const template = page.url()
     await page.getByRole('menuitem', { name: 'Guide (copy)' }).click()
+    await page.getByRole('button', { name: 'Create note' }).click()
     await page.waitForURL((url) => url.href !== template)
     await page.getByRole('region', { name: 'Notes below' }).getByRole('link', { name: 'Monday' }).waitFor()
     await chooses(ann, 'Move to trash')

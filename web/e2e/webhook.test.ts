@@ -48,7 +48,7 @@ it('a webhook for one tree fails, says why, and is sent again', async () => {
   expect(await page.locator('[data-test=hand-over]').inputValue()).toMatch(/^whsec_/)
   await ann.closesDialog()
 
-  await page.goto('/')
+  await page.goto('/recent')
   await ann.opens('Handbook')
   const link = page.url()
   await page.getByRole('button', { name: 'More about this note' }).click()

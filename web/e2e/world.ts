@@ -132,9 +132,14 @@ export class Person {
     await this.isIn()
   }
 
+  /** Waits until the person is signed in. From Home, they go on to the list of all notes. */
   async isIn(): Promise<void> {
-    await this.page.getByRole('heading', { level: 1 }).filter({ hasNotText: 'Sign in' }).first().waitFor()
-    await this.page.locator('section[aria-label="List of notes"]').waitFor()
+    const list = this.page.locator('section[aria-label="List of notes"]')
+    const link = this.page.locator('[data-test=home]').getByRole('link', { name: 'All notes' })
+    await list.or(link).waitFor()
+    // The owner of a new workspace is led to its welcome note at this moment.
+    await link.evaluateAll((all) => all.forEach((one) => (one as HTMLElement).click()))
+    await list.waitFor()
   }
 
   get title(): Locator {

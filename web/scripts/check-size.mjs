@@ -46,3 +46,9 @@ for (const key of ofLinks) {
   }
   for (const imported of [...imports, ...dynamicImports]) ofLinks.add(imported)
 }
+
+const kept = readFileSync(new URL('sw.js', dist), 'utf8')
+const libraries = Object.keys(manifest).filter((name) => /pdfjs|@excalidraw|viewer\/pages|excalidraw\/board/.test(name))
+if (!libraries.length || libraries.some((name) => kept.includes(manifest[name].file))) {
+  throw new Error('the service worker keeps PDF.js or Excalidraw: see vite.libraries.ts')
+}

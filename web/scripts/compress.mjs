@@ -8,7 +8,7 @@ const dist = new URL('../dist/', import.meta.url).pathname
 
 for (const entry of readdirSync(dist, { recursive: true, withFileTypes: true })) {
   const file = join(entry.parentPath, entry.name)
-  if (!entry.isFile() || !/\.(js|css|svg|webmanifest)$/.test(file)) continue
+  if (!entry.isFile() || !/\.(m?js|css|svg|webmanifest)$/.test(file)) continue
   const plain = readFileSync(file)
   if (plain.length < 1024) continue
   writeFileSync(`${file}.gz`, gzipSync(plain, { level: 9 }))

@@ -37,9 +37,8 @@ watch(() => session.user?.jaegerUrl, (url) => (jaegerUrl.value = url), { immedia
 
 // Cached answers belong to one person.
 watch(
-  () => session.user?.id,
-  (_, before) => {
-    if (!before) return
+  () => session.departures,
+  () => {
     client.clear()
     void import('./data/offline/kept').then(({ forgetReading }) => forgetReading())
   },

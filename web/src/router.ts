@@ -6,7 +6,8 @@ import { useSession } from './data/session/store'
 const notes = () => import('./pages/note-list/NotesPage.vue')
 
 const inside: RouteRecordRaw[] = [
-  { path: '', name: 'all', component: notes, meta: { view: 'all' } },
+  { path: '', name: 'home', component: () => import('./pages/home/HomePage.vue') },
+  { path: 'recent', name: 'all', component: notes, meta: { view: 'all' } },
   { path: 'mine', name: 'mine', component: notes, meta: { view: 'mine' } },
   { path: 'pinned', name: 'pinned', component: notes, meta: { view: 'pinned' } },
   { path: 'shared', name: 'shared', component: notes, meta: { view: 'shared' } },

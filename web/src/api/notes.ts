@@ -1,6 +1,5 @@
 import { serverClock } from './clock'
 import type { Send } from './http'
-import { ApiError } from './problem'
 import { randomHex } from './random'
 import type { Trace } from './trace'
 import type {
@@ -21,12 +20,15 @@ import type {
   NewEdit,
   NewNote,
   NewThread,
+  NewVerification,
   Note,
   NoteChange,
+  NoteItem,
   NoteList,
   NotificationLevel,
   NotificationList,
   Path,
+  PinnedList,
   ReadNotifications,
   Revision,
   RevisionList,
@@ -69,8 +71,8 @@ export interface Origin {
   showWithheld?: boolean
 }
 
-/** The title and tags that a change starts from, and a version that had them. */
-export type Previous = Pick<Note, 'title' | 'tags' | 'version'>
+/** The title and tags that a change starts from. */
+export type Previous = Pick<Note, 'title' | 'tags'>
 
 function typedAtHeader(typedAt: number): Record<string, string> {
   const time = serverClock.at(typedAt)
@@ -93,12 +95,8 @@ export function notesApi(send: Send) {
     create: (note: NewNote, key: string = randomHex(16), trace?: Trace) =>
       send<Note>('/api/v1/notes', { method: 'POST', body: note, headers: { 'Idempotency-Key': key }, trace }),
     /** Changes title and tags. Rejects with 412 if they are no longer the previous ones. */
-    change: (id: string, { version, title, tags }: Previous, change: NoteChange) =>
-      send<Note>(at(id), { method: 'PATCH', body: { ...change, previous: { title, tags } } }).catch((err: unknown) => {
-        // During an upgrade, the note service may still be 0.5.0.
-        if (!(err instanceof ApiError) || err.code !== 'unknown-field') throw err
-        return send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version) })
-      }),
+    change: (id: string, { title, tags }: Previous, change: NoteChange) =>
+      send<Note>(at(id), { method: 'PATCH', body: { ...change, previous: { title, tags } } }),
     /** Changes the text. Answers with every version after the edit's, the one with the edit last. */
     type: (id: string, edit: NewEdit, { checksum, seen, typedAt, showWithheld }: Origin) =>
       send<Changes>(`${at(id)}/changes`, {
@@ -145,6 +143,17 @@ export function notesApi(send: Send) {
     duplicate: (id: string, how: Duplicate) => send<Note>(`${at(id)}/duplicate`, { method: 'POST', body: how }),
     pin: (id: string, on: boolean) => send<void>(`${at(id)}/pin`, { method: on ? 'PUT' : 'DELETE' }),
     archive: (id: string, on: boolean) => send<void>(`${at(id)}/archive`, { method: on ? 'PUT' : 'DELETE' }),
+    /** The pinned notes with all below them. */
+    pinned: (signal?: AbortSignal) => send<PinnedList>('/api/v1/pinned', { signal }),
+    addVerification: (id: string, body: NewVerification) =>
+      send<void>(`${at(id)}/verification`, { method: 'PUT', body }),
+    removeVerification: (id: string) => send<void>(`${at(id)}/verification`, { method: 'DELETE' }),
+    reviews: (signal?: AbortSignal) =>
+      send<{ items: NoteItem[] }>('/api/v1/reviews', { signal }).then(({ items }) => items),
+    retire: (id: string, replacementId?: string) =>
+      send<void>(`${at(id)}/retirement`, { method: 'PUT', body: { replacementId } }),
+    reinstate: (id: string) => send<void>(`${at(id)}/retirement`, { method: 'DELETE' }),
+    lock: (id: string, on: boolean) => send<void>(`${at(id)}/lock`, { method: on ? 'PUT' : 'DELETE' }),
     /** The people with a share of their own, in the note or above it. */
     shares: (id: string, signal?: AbortSignal) => everyPage<Share>((cursor) =>
       send<ShareList>(`${at(id)}/shares`, { query: { own: true, cursor, limit: 100 }, signal })),

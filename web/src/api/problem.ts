@@ -78,3 +78,7 @@ async function problemBody(answer: Response): Promise<Partial<Problem> & Members
     return {}
   }
 }
+
+/** Whether an error means that the server is down or cannot be reached. */
+export const isOutage = (err: unknown): boolean =>
+  err instanceof ApiError && (err.status === 0 || err.status >= 500) && err.code !== 'workspace-suspended'

@@ -44,13 +44,6 @@ function connect(node: NodeJS.Process): void {
 
   const { functions, order } = call('begin') as { functions: string[]; order: string }
   Object.assign(globalThis, Object.fromEntries(functions.map((name) => [name, call.bind(undefined, name)])))
-  Uint8Array.fromBase64 ??= (text) => {
-    if (/[^\w+/=\s]/.test(text)) throw new SyntaxError('no base64')
-    return new Uint8Array(bytes.from(text, 'base64'))
-  }
-  Uint8Array.prototype.toBase64 ??= function (this: Uint8Array) {
-    return bytes.from(this.buffer, this.byteOffset, this.length).toString('base64')
-  }
   node.on('SIGINT', () => undefined) // the command ends this process
   soon(() => {
     bring(order)

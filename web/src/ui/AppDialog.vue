@@ -5,7 +5,7 @@ import { watch } from 'vue'
 import { menuButtonOf } from './focus'
 import { isForInputMethod } from './inputMethod'
 
-defineProps<{ title: string; description?: string; hideTitle?: boolean; wide?: boolean; full?: boolean; top?: boolean }>()
+defineProps<{ title: string; description?: string; hideTitle?: boolean; wide?: boolean; top?: boolean }>()
 /**
  * The dialog has closed. The focus returns to the element that opened it, unless the event is
  * prevented.
@@ -34,15 +34,11 @@ watch(open, (is) => is && leaveMenu(), { immediate: true })
       <DialogOverlay class="fixed inset-0 z-50 bg-[rgb(0_0_0/0.32)]" />
       <DialogContent
         class="float fixed inset-x-0 z-50 mx-auto flex w-[calc(100vw-2rem)] flex-col rounded-lg bg-raised shadow-float outline-none max-md:bottom-4"
-        :class="
-          full
-            ? 'inset-y-4'
-            : [
-                'max-h-[85dvh]',
-                wide ? 'max-w-2xl' : 'max-w-lg',
-                top ? 'md:top-[12vh]' : 'md:top-[18vh] md:max-h-[79vh]',
-              ]
-        "
+        :class="[
+          'max-h-[85dvh]',
+          wide ? 'max-w-2xl' : 'max-w-lg',
+          top ? 'md:top-[12vh]' : 'md:top-[18vh] md:max-h-[79vh]',
+        ]"
         :aria-describedby="description ? undefined : ''"
         @escape-key-down="isForInputMethod($event) && $event.preventDefault()"
         @open-auto-focus="focusFirst"

@@ -46,3 +46,6 @@ export function periodOf(from: string, to: string): { from?: string; to?: string
   const timeOf = (date: Date) => (isNaN(date.getTime()) ? undefined : date.toISOString())
   return { from: timeOf(new Date(`${from}T00:00`)), to: timeOf(end) }
 }
+
+export const dayOf = (iso: string, language: string) =>
+  formatOf(language, { dateStyle: 'medium' }).format(Date.parse(iso))

@@ -1,5 +1,5 @@
-/** Lets the browser save a file. */
-export function saveFile(content: Blob, name: string): void {
+/** Lets the browser save a file. Only a `File` has a name of its own. */
+export function saveFile(content: Blob, name = (content as File).name): void {
   const link = document.createElement('a')
   link.href = URL.createObjectURL(content)
   link.download = name

@@ -23,13 +23,18 @@ export function holdKeysForField(): void {
   }
 
   function deliver({ target }: FocusEvent): void {
-    if (!(target instanceof HTMLTextAreaElement)) return
+    if (!(target as Element).matches('textarea, form [contenteditable]')) return
     stop()
-    // The field may still select its text.
-    if (typed.length) queueMicrotask(() => document.execCommand('insertText', false, typed.join('')))
+    if (typed.length) queueMicrotask(() => insert(target!, typed.join(''))) // the field may still select its text
   }
 
   addEventListener('keydown', hold, options)
   addEventListener('focusin', deliver, options)
   addEventListener('pointerdown', stop, options)
+}
+
+/** An editor takes the event `typeahead`, because it can miss a change of its elements just after it got the focus. */
+function insert(field: EventTarget, detail: string): void {
+  const isLeft = field.dispatchEvent(new CustomEvent('typeahead', { detail, bubbles: true, cancelable: true }))
+  if (isLeft) document.execCommand('insertText', false, detail)
 }

@@ -13,7 +13,7 @@ const withoutHash = (url: string) => url.replace(/-[\w-]{8}(?=\.\w+$)/, '')
 
 /**
  * Downloads the files in assets at once. Those in its folders, such as languages, are kept when a page
- * reports that it has used them.
+ * reports that it has used them, or that pinned notes may need them.
  */
 export function keepAssets(manifest: PrecacheEntry[]): void {
   const optional = manifest.map(absolute).filter((url) => url.includes('/', folder.length))
@@ -23,8 +23,9 @@ export function keepAssets(manifest: PrecacheEntry[]): void {
     async ({ request }) => (await caches.match(request)) ?? fetch(request),
   )
   self.addEventListener('message', (event) => {
-    const { used } = event.data as { used: string[] }
-    event.waitUntil(keep(optional.filter((url) => used.includes(url))))
+    const { used } = event.data as { used: string[] | 'all code' }
+    const isUsed = (url: string) => (used === 'all code' ? url.startsWith(`${folder}code/`) : used.includes(url))
+    event.waitUntil(keep(optional.filter(isUsed)))
   })
   self.addEventListener('install', (event) => event.waitUntil(keepNewVersions(optional)))
   self.addEventListener('activate', (event) => event.waitUntil(deleteOthers(optional)))

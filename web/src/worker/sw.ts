@@ -22,6 +22,9 @@ const pages = (key: string) =>
     plugins: [
       {
         cacheKeyWillBeUsed: () => Promise.resolve(key),
+        // A proxy in front of a server that is down responds with an error.
+        fetchDidSucceed: async ({ response }) =>
+          (response.status >= 502 && (await caches.match(key, { cacheName: 'nw-pages' }))) || response,
         cacheWillUpdate: ({ response }) => Promise.resolve(response.ok && !response.redirected ? response : null),
       },
     ],

@@ -62,6 +62,10 @@ export function applyEvent(cached: Cached, to: Audience, event: LiveEvent): void
       notes.tree.stale()
       for (const key of keys.access(event.data.noteId)) refresh.stale(key)
       return to.noteStale(event.data.noteId)
+    case 'note.v1.NoteStatusChanged':
+      notes.tree.stale()
+      refresh.stale(keys.results, soon)
+      return to.noteStale(event.data.noteId)
     case 'note.v1.NoteTrashed':
       notes.trash(event.data.noteId)
       return to.noteLost(event.data.noteId)

@@ -8,7 +8,20 @@ export const changesTasks = (event: LiveEvent): boolean => event.type === 'note.
 export const changesRows = (event: LiveEvent): boolean =>
   event.type === 'note.v1.PropertiesChanged' || event.type === 'note.v1.NoteCreated' || changesNotes(event)
 
-/** Whether access, places, titles or tags have changed. */
+/** Whether the lists of Home may differ after an event. */
+export const changesHome = (event: LiveEvent): boolean =>
+  ['note.v1.NoteChanged', 'note.v1.NoteCreated', 'note.v1.NotePinned'].includes(event.type) || changesNotes(event)
+
+/** Whether other notes may belong on the device. `ids` are those that are there. */
+export const changesDeviceNotes = (event: LiveEvent, ids: ReadonlySet<string>): boolean =>
+  event.type === 'note.v1.NotePinned' || (ids.size > 0 && event.type !== 'note.v1.NoteChanged' && changesNotes(event))
+
+/** Whether a text on the device has become old, or a new one belongs there. */
+export const changesDeviceTexts = (event: LiveEvent, ids: ReadonlySet<string>): boolean =>
+  (event.type === 'note.v1.NoteChanged' && ids.has(event.data.noteId)) ||
+  (event.type === 'note.v1.NoteCreated' && ids.has(event.data.parentId ?? ''))
+
+/** Whether access, places, titles, tags or the status of a note have changed. */
 function changesNotes(event: LiveEvent): boolean {
   switch (event.type) {
     case 'note.v1.NoteChanged':
@@ -19,6 +32,7 @@ function changesNotes(event: LiveEvent): boolean {
     case 'note.v1.NoteOwnerChanged':
     case 'note.v1.NoteMoved':
     case 'note.v1.NoteRestricted':
+    case 'note.v1.NoteStatusChanged':
     case 'note.v1.NoteArchived':
     case 'note.v1.NoteTrashed':
     case 'note.v1.NoteRestored':

@@ -20,10 +20,18 @@ import { useSession } from '../session/store'
 import { useSuspension } from '../session/suspension'
 import { applyEvent, type Audience, type News } from './apply'
 import { inBatches } from './batches'
-import { changesNotifiedTasks, changesRows, changesTasks } from './lists'
+import {
+  changesDeviceNotes,
+  changesDeviceTexts,
+  changesHome,
+  changesNotifiedTasks,
+  changesRows,
+  changesTasks,
+} from './lists'
 import { afterLoading } from './loading'
 import { checkEvery, unsavedCheck } from './unsaved'
-import { useRefresh } from '../cache/refresh'
+import type { DeviceCopy } from '../offline/pinned/records'
+import { someday, useRefresh } from '../cache/refresh'
 
 /** Milliseconds without a connection before the app shows it. */
 const reconnectGrace = 2_500
@@ -42,7 +50,7 @@ const spread = { note: 1_000, rest: 6_000 }
 /** The first parts of the keys of all queries whose data events change. */
 const changing = [
   'notes', 'tree', 'path', 'tags', 'note', 'shares', 'groupShares', 'accessRequests', 'revisions', 'people', 'groups',
-  'tasks', 'rows', 'threads', 'notifications',
+  'tasks', 'rows', 'threads', 'notifications', 'home', 'device',
 ]
 
 /** The live socket, and whether the server can be reached. */
@@ -132,6 +140,10 @@ export const useLive = defineStore('live', () => {
     names.hear(events)
     if (events.some(changesTasks)) refresh.stale(keys.tasks, spread.note)
     if (events.some(changesRows)) refresh.stale(keys.rows)
+    if (events.some(changesHome)) refresh.stale(keys.home, spread.note)
+    const onDevice = new Set(client.getQueryData<DeviceCopy>(keys.device)?.ids)
+    if (events.some((event) => changesDeviceNotes(event, onDevice))) refresh.stale(keys.device, spread.note)
+    else if (events.some((event) => changesDeviceTexts(event, onDevice))) refresh.stale(keys.device, someday)
     const inbox = client.getQueryData<{ pages: NotificationList[] }>(keys.notifications)?.pages
     if (events.some((event) => changesNotifiedTasks(event, inbox))) refresh.stale(keys.notifications, spread.note)
     notifyManager.batch(() => {
@@ -185,7 +197,7 @@ export const useLive = defineStore('live', () => {
   /** Retries failed requests. Unsent text goes at once. */
   function goOn(): void {
     editing.retryAll()
-    readAgain(({ state }) => state.status === 'error', true)
+    readAgain(({ state }) => state.status === 'error' || !!state.fetchFailureReason, true)
   }
 
   /** Reads data again that may be old. `together` means that other pages do so, too. */

@@ -16,10 +16,7 @@ export interface Draft {
   /** Missing if the note was never sent. */
   noteId?: string
   base?: Base
-  /**
-   * The person's text. If there are `edits`, they say how it came from the text of `base`; a tab
-   * with an older version of this app reads only the text.
-   */
+  /** The person's text. If there are `edits`, they say how it came from the text of `base`. */
   mine: Content
   edits?: UnsentEdit[]
   /** The version that title and tags of `base` belong to; missing if it is that of the text. */

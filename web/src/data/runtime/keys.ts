@@ -44,6 +44,13 @@ export const keys = {
   tags: ['tags'] as const,
   changesSince: (id: string, version = 0) => ['changesSince', id, version] as const,
   tasks: ['tasks'] as const,
+  reviews: ['tasks', 'reviews'] as const,
+  home: ['home'] as const,
+  homeList: (name: 'pinned' | 'changed') => ['home', name] as const,
+  /** The notes that the person has opened last. */
+  opened: (ids: string[]) => ['home', 'opened', ids] as const,
+  /** The copy of the pinned notes on this device. Reading it brings the copy up to date. */
+  device: ['device'] as const,
   /** The rows of tables and boards, and the properties that are offered. */
   rows: ['rows'] as const,
   notifications: ['notifications'] as const,

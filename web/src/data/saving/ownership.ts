@@ -1,13 +1,8 @@
 import { type Draft, type DraftStore, within } from '../offline/drafts'
 import type { Tabs } from './tabs'
 
-/** Milliseconds from one scan to the next. Tabs of 0.5.0 do not announce their drafts. */
+/** Milliseconds from one scan to the next. */
 const interval = 2_000
-/**
- * Without Web Locks, only its writes show that a tab of 0.5.0 is open: it stores its draft at each
- * retry, and at least once in so many milliseconds. Such a tab loses text if another sends its draft.
- */
-const lease = 65_000
 
 export interface OwnershipOptions {
   /** Loads the code that opens a draft in this tab. */
@@ -68,7 +63,7 @@ export class DraftOwnership {
     const owners = [...this.foreign, ...this.tabs.unsent].map(({ tab }) => tab)
     const closed = await this.tabs.closedAmong(owners)
     if (owners.length) this.options.changed()
-    const orphans = this.foreign.filter((draft) => closed.includes(draft.tab) && !this.isLeased(draft))
+    const orphans = this.foreign.filter((draft) => closed.includes(draft.tab))
     await Promise.all(orphans.map((draft) => this.adopt(draft)))
   }
 
@@ -86,10 +81,6 @@ export class DraftOwnership {
     if (before.length || this.foreign.length) this.options.changed()
   }
 
-  private isLeased({ session, savedAt }: Draft): boolean {
-    return !this.tabs.hasLocks && !session && Math.abs(Date.now() - savedAt) < lease
-  }
-
   /** If the code or the storage is unavailable, the next scan tries again. */
   private async adopt(found: Draft): Promise<void> {
     const open = await this.options.loadAdopter().catch(() => undefined)
@@ -101,5 +92,5 @@ export class DraftOwnership {
   }
 }
 
-/** Tabs of 0.5.0 write again under a key that another tab has adopted. */
+/** A tab that was frozen may write again under a key that another tab has adopted. */
 const recordOf = ({ key, savedAt }: Draft) => `${key} ${savedAt}`

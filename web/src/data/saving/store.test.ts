@@ -52,10 +52,10 @@ const wait = (time: number) => vi.advanceTimersByTimeAsync(time)
 
 await loadSession() // a real import does not follow fake timers
 
-async function open(drafts: Draft[], read = () => Promise.resolve(note), hasLocks = true) {
+async function open(drafts: Draft[], read = () => Promise.resolve(note)) {
   const tab = browser.open()
   for (const one of drafts) browser.records.set(one.key, { ...one })
-  Object.defineProperty(navigator, 'locks', { value: hasLocks ? tab.locks : undefined, configurable: true })
+  Object.defineProperty(navigator, 'locks', { value: tab.locks, configurable: true })
   vi.stubGlobal('BroadcastChannel', function (name: string) {
     return tab.channel(name)
   })
@@ -158,23 +158,6 @@ it('sends the draft of another tab when that tab has closed, though the note is 
   await wait(5_000)
   expect(type.mock.lastCall?.[1]).toMatchObject({ key: 'k1', version: 1 })
   expect([editing.find('n1'), editing.stateOf(shown)]).toEqual([shown, 'saved'])
-})
-
-it('sends the draft of a closed tab whose lock a tab of 0.5.0 takes again and again', async () => {
-  const { locks } = browser.open()
-  const spin = () => void locks.request('nw-tab-other', spin)
-  spin()
-  const { type } = await open([draft])
-  await wait(3_000)
-  expect(type).toHaveBeenCalledOnce()
-})
-
-it('without Web Locks, leaves a draft to a tab of 0.5.0 for as long as that writes it', async () => {
-  const { editing, type } = await open([{ ...draft, savedAt: Date.now() }], undefined, false)
-  await wait(60_000)
-  expect([type.mock.calls.length, editing.stateOf(editing.find('n1')!)]).toEqual([0, 'elsewhere'])
-  await wait(10_000)
-  expect(type).toHaveBeenCalledOnce()
 })
 
 it('does not take a new note for lost because the server does not know its temporary id', async () => {

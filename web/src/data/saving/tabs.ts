@@ -64,7 +64,7 @@ export class Tabs {
     this.channel.postMessage(this.own)
   }
 
-  /** Whether a tab publishes this person's unsent notes. Those of 0.5.0 and earlier do not. */
+  /** Whether a tab publishes this person's unsent notes. */
   publishes(tab: string): boolean {
     return this.others.get(tab)?.userId === this.own.userId
   }
@@ -108,7 +108,7 @@ export class Tabs {
     }
   }
 
-  /** Only getting its lock proves that a tab has closed: a tab of 0.5.0 takes that lock again and again. */
+  /** Waits until a tab has closed, which frees its lock. */
   private async watch(tab: string, locks: LockManager): Promise<void> {
     this.watched.set(tab, true)
     await locks.request(lockOf(tab), () => undefined)

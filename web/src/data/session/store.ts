@@ -3,7 +3,7 @@ import { defineStore } from 'pinia'
 import { ref, watch } from 'vue'
 import { ours } from '@/api/base'
 import type { Credentials, PasswordReset, Registration, Session, User } from '@/api/gen/user'
-import { ApiError } from '@/api/problem'
+import { ApiError, isOutage } from '@/api/problem'
 import { useRuntime } from '../runtime'
 
 export type Phase = 'starting' | 'anonymous' | 'signed-in' | 'unreachable'
@@ -32,6 +32,8 @@ export const useSession = defineStore('session', () => {
   const lastUserId = ref('')
   /** From setting up a second factor while signing in. The app shows them once. */
   const recoveryCodes = ref<string[]>()
+  /** Counts up when what this device has stored is no longer that of the person who is signed in. */
+  const departures = ref(0)
   const tabs = new BroadcastChannel(ours('nw-session'))
 
   watch(user, (person) => person && localStorage.setItem(userKey, JSON.stringify(person)), { flush: 'sync' })
@@ -57,17 +59,21 @@ export const useSession = defineStore('session', () => {
     } catch (err) {
       if (!(err instanceof ApiError)) throw err
       if (err.status === 401) return // `ended` has been called
-      if (err.status === 0 && (await startAlone())) return
+      if (isOutage(err) && (await startAlone(err.status !== 0))) return
       failure.value = err
       phase.value = 'unreachable'
     }
   }
 
-  /** Starts without a server, with what the person has read last. Requests work as soon as it is back. */
-  async function startAlone(): Promise<boolean> {
+  /**
+   * Starts without a server, with what is on the device. Requests work as soon as it is back. If a server has
+   * responded with an error, that is shown instead, unless the device has pinned notes.
+   */
+  async function startAlone(hasResponded: boolean): Promise<boolean> {
     const kept = localStorage.getItem(userKey)
     if (!kept) return false
-    const { restoreReading } = await import('../offline/kept')
+    const { hasPinned, restoreReading } = await import('../offline/kept')
+    if (hasResponded && !(await hasPinned())) return false
     await restoreReading(client)
     enter(JSON.parse(kept) as User)
     return true
@@ -97,6 +103,7 @@ export const useSession = defineStore('session', () => {
   }
 
   function enter(person: User, tell = false): void {
+    if (localStorage.getItem(userKey)?.includes(person.id) === false) departures.value++
     localStorage.setItem(signedInKey, '1')
     user.value = person
     lastUserId.value = person.id
@@ -108,6 +115,7 @@ export const useSession = defineStore('session', () => {
   /** Ends the session in this tab. Drafts stay on the device. */
   function end(why: 'signed-out' | 'ended'): void {
     keeper.forget()
+    if (user.value || localStorage.getItem(userKey)) departures.value++
     localStorage.removeItem(signedInKey)
     localStorage.removeItem(userKey)
     reason.value = user.value || why === 'signed-out' ? why : 'none'
@@ -118,5 +126,6 @@ export const useSession = defineStore('session', () => {
   /** What the server says that the person may do in the workspace. */
   const can = (what: Capability): boolean => !!user.value?.can?.includes(what)
 
-  return { phase, user, can, lastUserId, reason, failure, recoveryCodes, start, signIn, signUp, resetPassword, signOut, end }
+  const state = { phase, user, departures, lastUserId, reason, failure, recoveryCodes }
+  return { ...state, can, start, signIn, signUp, resetPassword, signOut, end }
 })

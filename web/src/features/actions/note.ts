@@ -12,6 +12,7 @@ import { keys } from '@/data/runtime/keys'
 import { useCurrentList } from '@/data/cache/currentList'
 import { useRuntime } from '@/data/runtime'
 import { useBulk } from './bulk'
+import { boardAddress } from '../layout/board'
 
 type Trashable = Pick<Note, 'id' | 'parentId' | 'hasChildren' | 'title' | 'owner'>
 
@@ -60,7 +61,8 @@ export function useNoteActions() {
     if (!went) return
     cache.trash(note.id)
     const isOpen = router.currentRoute.value.params.id === note.id // going back must not lead into the trash
-    const next = note.parentId ? { name: 'note', params: { id: note.parentId } } : currentList.location
+    const above = note.parentId ? { name: 'note', params: { id: note.parentId } } : currentList.location
+    const next = (isOpen && boardAddress(router.currentRoute.value)) || above
     await (isOpen ? router.replace(next) : router.push(next))
     notices.show(t(note.hasChildren ? 'note.trashedWithChildren' : 'note.trashedDone'), { label: t('note.undo'), run: () => restore(note) })
   }

@@ -29,17 +29,20 @@ const newThread = useNewThread(() => props.session)
 const suggested = useSuggested(() => threads.value, anchors)
 const view = useTemplateRef('view')
 const text = computed(() => blanked(props.source))
-const owner = () => ({ id: props.noteId, canEdit: props.canEdit })
+const owner = () => ({ id: props.noteId, canEdit: props.canEdit, text: () => props.source })
 const page = computed(() => view.value?.host ?? null)
 
 /** The person's text, with its properties blanked as in the rendered source. */
 const present = () => textOf(blanked(props.session.mine.body))
 
+/** In characters. In a longer note, highlights cover whole words, because they are drawn again after each change. */
+const maxExact = 20_000
+
 /** The rendered text, and the source that it is made of. */
-function align() {
+function align(isExact = false) {
   const shown = pageText(page.value!)
   const source = view.value!.rendered()
-  return { ...shown, source, words: new Alignment(source, shown.text) }
+  return { ...shown, source, words: new Alignment(source, shown.text, isExact || source.length <= maxExact) }
 }
 
 let marked = new Map<string, Range>()
@@ -75,16 +78,12 @@ function mark() {
   showWords()
 }
 
-/** Where the new words of a suggestion go. Spaces and punctuation count if the page has the same there. */
+/** Where the new words of a suggestion go: behind what precedes them in their line, or else before what follows. */
 function placeAfter(aligned: ReturnType<typeof align>, { to }: Suggested): Range | undefined {
-  const before = to ? aligned.words.inRendered({ from: 0, to }) : undefined
-  const end = before && aligned.words.inSource(before)?.to
-  const between = aligned.source.slice(end, to)
-  const startsLine = end === undefined || between.includes('\n')
-  const after = startsLine ? aligned.words.inRendered({ from: to, to: aligned.source.length }) : undefined
-  const words = after ?? (before && { ...before, to: before.to + (aligned.text.startsWith(between, before.to) ? between.length : 0) })
+  const before = aligned.words.inRendered({ from: aligned.source.lastIndexOf('\n', to - 1) + 1, to })
+  const words = before ?? aligned.words.inRendered({ from: to, to: aligned.source.length })
   const range = words && rangeOf(aligned, words)
-  range?.collapse(after !== undefined)
+  range?.collapse(!before)
   return range
 }
 
@@ -135,14 +134,14 @@ function open({ clientX: x, clientY: y, target }: MouseEvent) {
 function comment(suggests: boolean) {
   const selection = getSelection()
   const range = selection?.rangeCount ? selection.getRangeAt(0) : undefined
-  const aligned = align()
+  const aligned = align(true)
   const inPage = range && !range.collapsed ? wordsIn(aligned, range) : undefined
   const words = inPage && aligned.words.inSource(inPage)
   const since = changeBetween(textOf(aligned.source), present())
   newThread(words && { from: since.mapPos(words.from, 1), to: since.mapPos(words.to, -1) }, suggests)
 }
 function press(event: KeyboardEvent) {
-  const typing = (event.target as Element).closest('input, textarea, select')
+  const typing = (event.target as Element).closest('input, textarea, select, [contenteditable]')
   if (event.key !== 'Enter' || !event.altKey || !props.canComment || typing) return
   event.preventDefault()
   comment(event.shiftKey)

@@ -86,7 +86,7 @@ async function close(thread: string) {
       :is="form.draft.replacement === undefined ? NewThread : NewSuggestion"
       v-for="form in forms"
       :key="form.thread === newThread ? comments.begun : form.thread"
-      :note="note"
+      v-bind="form.draft.replacement === undefined ? { note } : { note, session }"
       :draft-key="form.thread"
       :draft="form.draft"
       @close="close(form.thread)"

@@ -1,16 +1,21 @@
 <script setup lang="ts">
 import { computed, onMounted, useTemplateRef } from 'vue'
 import type { Note } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
+import { useNotices } from '@/ui/notices'
 import { hasCommand } from '@/ui/platform'
 import { isForInputMethod } from '@/ui/inputMethod'
+import type { EditSession } from '@/data/saving/session'
 import { useThreadActions } from './actions'
+import { useAnchors } from './anchors'
 import CommentForm from './CommentForm.vue'
 import { lacksAnchor } from './draft'
+import { replacementOf } from './replacement'
 import { type CommentDraft, newThread, useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
-import { markAround } from './suggestions'
 
-const props = defineProps<{ note: Note; draftKey: string; draft: CommentDraft }>()
+const props = defineProps<{ note: Note; session: EditSession; draftKey: string; draft: CommentDraft }>()
 const emit = defineEmits<{ close: [] }>()
 const comments = useComments()
 const actions = useThreadActions(() => props.note.id)
@@ -20,19 +25,31 @@ const part = (name: 'body' | 'replacement') =>
     set: (text) => comments.keep(props.note.id, props.draftKey, { ...props.draft, [name]: text, waits: undefined }),
   })
 const [body, replacement] = [part('body'), part('replacement')]
-/** The field lacks the marks around the words, and its text gets them back. */
-const mark = markAround(props.draft.quote ?? '')
-const inside = (all: string) => (mark && all.startsWith(mark) ? all.slice(mark.length, -mark.length) : all)
-const words = computed({
-  get: () => replacement.value.replace(/\S[^]*\S/, inside),
-  set: (text) => (replacement.value = text.replace(/\S(?:[^]*\S)?/, (all) => mark + all + mark)),
-})
-const ready = computed(() => replacement.value !== props.draft.quote)
+const words = computed(() => props.draft.visible ?? props.draft.quote)
+const ready = computed(() => replacement.value !== words.value)
+const anchors = useAnchors(
+  props.session,
+  () => undefined,
+  () => props.draft,
+)
+
+/** The edit is made in the text as it is now. Undefined if the words have changed. */
+function withEdit(draft: CommentDraft): CommentDraft | undefined {
+  if (draft.visible === undefined) return draft
+  const { doc, version } = props.session
+  const place = anchors.placeOf(newThread)
+  if (!place || doc.sliceString(place.from, place.to) !== draft.quote) return undefined
+  const { from, to, insert } = replacementOf(doc.toString(), place, replacement.value)
+  return { ...draft, edit: { anchor: { version, from, to }, replacement: insert } }
+}
 
 async function send() {
-  const { id } = props.draft
   if (!ready.value || lacksAnchor(props.draft)) return
-  if (await actions.send(props.draftKey, props.draft)) comments.choose(id)
+  if (!props.session.isTextSaved) await props.session.flush()
+  if (!props.session.isTextSaved) return useNotices().show(t('comments.textFirst'))
+  const draft = withEdit(props.draft)
+  if (!draft) actions.failure.value = new ApiError(409, 'words-changed', '', '')
+  else if (await actions.send(props.draftKey, draft)) comments.choose(draft.id)
 }
 function press(event: KeyboardEvent) {
   if (isForInputMethod(event)) return
@@ -52,13 +69,16 @@ onMounted(() => {
 </script>
 
 <template>
-  <section class="flex flex-col gap-2 rounded-lg border border-accent bg-raised p-3" :aria-label="$t('suggestions.new')">
-    <SuggestedWords :replaces="draft.quote" :replacement="replacement" />
+  <section
+    class="flex flex-col gap-2 rounded-lg border border-accent bg-raised p-3"
+    :aria-label="$t('suggestions.new')"
+  >
+    <SuggestedWords :replaces="words" :replacement="replacement" is-text />
     <label class="flex flex-col gap-1 text-s text-muted">
-      {{ $t(draft.quote ? 'suggestions.replaceBy' : 'suggestions.insert') }}
+      {{ $t(words ? 'suggestions.replaceBy' : 'suggestions.insert') }}
       <textarea
         ref="field"
-        v-model="words"
+        v-model="replacement"
         class="field max-h-[40vh] min-h-16 text-m text-text [field-sizing:content]"
         rows="2"
         maxlength="10000"

@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { asRead, difference } from './suggestions'
 
-/** A suggestion as struck and inserted words, with a few of those that stay. */
-const props = defineProps<{ replaces?: string; replacement?: string }>()
+/** A suggestion as struck and inserted words, with a few of those that stay. They are Markdown, unless `isText`. */
+const props = defineProps<{ replaces?: string; replacement?: string; isText?: boolean }>()
 const context = 40
 const parts = computed(() => {
-  const { head, tail, ...changed } = difference(asRead(props))
+  const { head, tail, ...changed } = difference(props.isText ? props : asRead(props))
   const [before, after] = [[...head], [...tail]]
   return { ...changed, head: before.length > context ? `…${before.slice(-context).join('')}` : head, tail: after.length > context ? `${after.slice(0, context).join('')}…` : tail }
 })

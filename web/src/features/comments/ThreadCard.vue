@@ -87,7 +87,7 @@ function press(event: KeyboardEvent) {
   else return
   event.preventDefault()
 }
-watch(form, (opened) => opened && !props.thread.resolvedAt && replying.value && !body.value && opened.focus())
+watch(form, (opened) => opened && replying.value && !body.value && opened.focus())
 
 const card = useTemplateRef('card')
 /**

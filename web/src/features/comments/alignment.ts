@@ -1,4 +1,7 @@
+import { EditorState } from '@codemirror/state'
 import type { Words } from '@/lib/merging/words'
+import { detachedState } from '../editor/detached'
+import { VisibleText } from '../editor/marks/visible'
 import { pairsOf } from './pairs'
 
 interface Word {
@@ -6,37 +9,56 @@ interface Word {
   at: number
 }
 
-/** Addresses of links, numbers of list items and boxes of tasks are not in the rendered text. */
-const pattern = /\]\([^()\s]{0,2000}\)|^[ \t>]*\d+[.)][ \t]|\[[ xX/-]\][ \t]|([^\s!-/:-@[-`{-~]+)/gm
+/** Words, and each sign and space. The page has other line breaks than the source. */
+const characters = /([\p{L}\p{N}\p{M}]+|[^\n])/gu
+/** Only words, and not those in the addresses of links. */
+const wordsAlone = /\]\([^()\s]{0,2000}\)|([\p{L}\p{N}\p{M}]+)/gu
 
-const wordsOf = (text: string): Word[] =>
-  [...text.matchAll(pattern)].filter(([, word]) => word).map((match) => ({ text: match[1]!, at: match.index }))
+const wordsOf = (text: string, pattern: RegExp): Word[] =>
+  [...text.matchAll(pattern)].filter(([, word]) => word).map(({ 0: word, index }) => ({ text: word, at: index }))
 
-/** Finds words of a Markdown text in its rendered text, and back. */
+/**
+ * Finds characters of a Markdown text on its page, and back. What Write shows is nearly the page's text, and knows
+ * where its characters are in the source. Unless `isExact`, it finds only words, in a quarter of the time.
+ */
 export class Alignment {
-  private readonly source: Word[]
+  private readonly visible: VisibleText
+  private readonly written: Word[]
   private readonly rendered: Word[]
   /** The index of the same word on the other side. */
   private readonly toRendered = new Map<number, number>()
-  private readonly toSource = new Map<number, number>()
+  private readonly toWritten = new Map<number, number>()
 
-  constructor(source: string, rendered: string) {
-    this.source = wordsOf(source)
-    this.rendered = wordsOf(rendered)
+  constructor(source: string, rendered: string, isExact = true) {
+    const all = { from: 0, to: source.length }
+    const pattern = isExact ? characters : wordsAlone
+    this.visible = isExact
+      ? new VisibleText(detachedState(source), all)
+      : new VisibleText(EditorState.create({ doc: source }), all, [])
+    this.written = wordsOf(this.visible.text, pattern)
+    this.rendered = wordsOf(rendered, pattern)
     const texts = (words: Word[]) => words.map(({ text }) => text)
-    for (const [a, b] of pairsOf(texts(this.source), texts(this.rendered))) {
+    for (const [a, b] of pairsOf(texts(this.written), texts(this.rendered))) {
       this.toRendered.set(a, b)
-      this.toSource.set(b, a)
+      this.toWritten.set(b, a)
     }
   }
 
   /** Undefined if the rendered text does not have the words. */
-  inRendered = (words: Words): Words | undefined => translated(words, this.source, this.rendered, this.toRendered)
-  /** Undefined if there are no words in this part of the rendered text. */
-  inSource = (words: Words): Words | undefined => translated(words, this.rendered, this.source, this.toSource)
+  inRendered({ from, to }: Words): Words | undefined {
+    const words = { from: this.visible.offsetAt(from), to: this.visible.offsetAt(to) }
+    return translated(words, this.written, this.rendered, this.toRendered)
+  }
+
+  /** Undefined if the source does not have this part of the rendered text. */
+  inSource(words: Words): Words | undefined {
+    const found = translated(words, this.rendered, this.written, this.toWritten)
+    return found && this.visible.sourceOf(found.from, found.to)
+  }
 }
 
 function translated({ from, to }: Words, here: Word[], there: Word[], index: Map<number, number>): Words | undefined {
+  if (from >= to) return undefined
   let first = indexAfter(here, from)
   let last = indexAfter(here, to - 1, true)
   while (first <= last && !index.has(first)) first++

@@ -20,9 +20,9 @@ interface Followed {
   isPending?: boolean
 }
 
-function followedDraft({ anchor, quote }: Partial<CommentDraft> = {}): Followed | undefined {
-  if (!anchor || !quote) return undefined
-  return { anchor: { from: anchor.from, to: anchor.to, quote, text: quote }, version: anchor.version }
+function followedDraft({ anchor, quote = '' }: Partial<CommentDraft> = {}): Followed | undefined {
+  if (!anchor) return undefined
+  return { anchor: { from: anchor.from, to: anchor.to, quote, text: quote, exact: !quote }, version: anchor.version }
 }
 
 /** Where the words of threads are in the text of a session. Those of a `draft` have the id `newThread`. */

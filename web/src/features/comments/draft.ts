@@ -1,3 +1,4 @@
+import { markdownOfText } from '@/lib/markdown/text'
 import type { Words } from '@/lib/merging/words'
 import type { CommentDraft } from './store'
 
@@ -21,8 +22,8 @@ export function anchored(draft: CommentDraft, text: string, version: number): Co
 
 /** The replacement that the person has typed, if any. */
 export const typedReplacement = (draft?: CommentDraft): string | undefined =>
-  draft?.replacement === draft?.quote ? undefined : draft?.replacement
+  draft?.replacement === (draft?.visible ?? draft?.quote) ? undefined : draft?.replacement
 
 /** All that the person has typed into a draft. */
 export const asComment = (draft?: CommentDraft): string =>
-  [typedReplacement(draft), draft?.body].filter(Boolean).join('\n\n')
+  [markdownOfText(typedReplacement(draft) ?? ''), draft?.body].filter(Boolean).join('\n\n')

@@ -2,17 +2,24 @@ import { useQueryClient } from '@tanstack/vue-query'
 import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
+import { fold } from '@/ui/fold'
 import { useNotices } from '@/ui/notices'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
+import type { Mentionable, Sources } from '../editor/menus/complete'
 import { useGroupName } from '../sharing/queries'
-import { matching, type Mentionable } from './mentions'
 
 const most = 6
 
-/** Finds people and groups to mention in a note: first those who see it, then others, if one can share it. */
-export function useMentionable(noteId: () => string | undefined) {
+/** The first of whose name a part begins so. */
+export function matching<T extends Mentionable>(people: T[], wanted: string): T[] {
+  const begin = fold(wanted).text
+  return people.filter(({ name }) => ` ${fold(name).text}`.includes(` ${begin}`)).slice(0, most)
+}
+
+/** Finds notes to link to, and people and groups to mention. Those who see the note come first. */
+export function useMentionable(noteId: () => string | undefined): Sources {
   const { notes, people } = useRuntime()
   const client = useQueryClient()
   const session = useSession()
@@ -38,7 +45,7 @@ export function useMentionable(noteId: () => string | undefined) {
     ]
     const known = new Set(readers.map((one) => one.id)).add(session.user?.id ?? '')
     const me = session.user ? [{ id: session.user.id, name: session.user.name }] : []
-    const found: Mentionable[] = matching([...readers.filter((one) => one.id !== session.user?.id), ...me], begin, most)
+    const found: Mentionable[] = matching([...readers.filter((one) => one.id !== session.user?.id), ...me], begin)
     if (!begin || found.length >= most || !['owner', 'editor'].includes(role)) return found
     const [others, groups] = await Promise.all([people.find(begin), client.fetchQuery({ queryKey: keys.groups, queryFn: ({ signal }) => people.groups(signal) })])
     const outside = [
@@ -49,7 +56,7 @@ export function useMentionable(noteId: () => string | undefined) {
   }
 
   /** Offers to share the note with somebody who was mentioned and does not see it, or cannot tick their task. */
-  function offerShare({ id: who, name, group, outside, readOnly }: Mentionable, assigns = false): void {
+  function offerShare({ id: who, name, group, outside, readOnly }: Mentionable, assigns: boolean): void {
     const id = noteId()
     const mustEdit = assigns && !group
     if (!id || !(outside || (mustEdit && readOnly))) return
@@ -64,5 +71,10 @@ export function useMentionable(noteId: () => string | undefined) {
     else notices.show(t('comments.outside', { name }), { label: t('share.add'), run: share })
   }
 
-  return { find, offerShare }
+  async function notesWith(words: string) {
+    const { items } = await notes.list({ q: words || undefined, limit: 8 })
+    return items.filter(({ id, title }) => title && id !== noteId())
+  }
+
+  return { people: find, mentioned: offerShare, outside: t('comments.noAccess'), notes: notesWith }
 }

@@ -10,7 +10,7 @@ import { type CommentDraft, isNewThread, useComments } from './store'
 
 /** Sends a comment. It may have arrived before, without an answer, and have been changed since. */
 export async function post(api: NotesApi, note: string, thread: string, draft: CommentDraft): Promise<Thread> {
-  const { id, body, anchor, replacement } = draft
+  const { id, body, anchor, replacement } = { ...draft, ...draft.edit }
   const text = draft.isPublic ? { body, public: true } : { body }
   const answer = isNewThread(thread)
     ? await api.startThread(note, { id, ...text, body: body.trim() && body, anchor, replacement })

@@ -19,8 +19,12 @@ export interface CommentDraft {
   quote?: string
   /** Where the words were in the person's text. Until the server has that text, there is no `anchor`. */
   selected?: { from: number; docLength: number }
-  /** What a new thread suggests in place of `quote`. */
+  /** What Write shows of `quote`. Without it, `replacement` is Markdown. */
+  visible?: string
+  /** What a new thread suggests in place of the words, as it was typed. */
   replacement?: string
+  /** What that does to the Markdown, as of when the person sent it. */
+  edit?: { anchor: TextRange; replacement: string }
   /** The form said that visitors can read it, when the person sent it. */
   isPublic?: boolean
   /** Is sent when there is a connection. */

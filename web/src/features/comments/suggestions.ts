@@ -32,20 +32,27 @@ export function difference({ replaces = '', replacement = '' }: Pick<Thread, 're
   return { head, struck: before.join(''), inserted: after.join(''), tail }
 }
 
-/** Both texts without their marks, unless they differ only in those. */
+/** Both texts without their marks, unless that would hide a change. */
 export function asRead({ replaces = '', replacement = '' }: Pick<Thread, 'replaces' | 'replacement'>) {
-  const shown = (text: string) =>
-    text.length > maxPlain ? text : text.replace(/\S(?:[^]*\S)?/, (all) => plain(all, false))
   const addresses = (text: string) => String(text.match(/\]\(.*?\)/g))
-  const hidesChange = shown(replaces) === shown(replacement) || addresses(replaces) !== addresses(replacement)
+  const hidesChange =
+    shown(replaces) === shown(replacement) ||
+    addresses(replaces) !== addresses(replacement) ||
+    addsMarks(replaces, replacement)
   return hidesChange ? { replaces, replacement } : { replaces: shown(replaces), replacement: shown(replacement) }
 }
 
 /** In characters. `plain` cuts longer texts. */
 const maxPlain = 2_000
 
-/** The marks of a format around all of a text, as those of `**30 days**`. */
-export const markAround = (text: string): string => /^(\*{1,3}|~~|==|`)(?:(?!\1)[^*\n])+\1$/.exec(text)?.[1] ?? ''
+const shown = (text: string, isCut = false) =>
+  text.length > maxPlain ? text : text.replace(/\S(?:[^]*\S)?/, (all) => plain(all, isCut))
+
+/** New marks may be meant as signs: a part of code looks like any other text. */
+function addsMarks(before: string, after: string): boolean {
+  const marks = (text: string) => text.replace(/\\(?=[\p{P}\p{S}])/gu, '').length - shown(text).length
+  return marks(after) > marks(before)
+}
 
 /** What a suggestion shows in the text: `from` to `to` is struck, and `inserted` follows. */
 export interface Suggested extends Words {
@@ -61,8 +68,11 @@ export function useSuggested(threads: () => readonly Thread[] | undefined, ancho
     (threads() ?? []).filter(isPending).flatMap((thread) => {
       const place = anchors.placeOf(thread.id)
       if (!place || anchors.isOutdated(thread)) return []
-      const { head, tail, inserted } = difference(thread)
-      return [{ thread: thread.id, from: place.from + head.length, to: place.to - tail.length, inserted, name: nameOf(thread.comments[0]!.author) }]
+      const { head, tail, struck, inserted } = difference(thread)
+      const words = { from: place.from + head.length, to: place.to - tail.length }
+      const name = nameOf(thread.comments[0]!.author)
+      const text = addsMarks(struck, inserted) ? inserted : shown(inserted, true)
+      return [{ thread: thread.id, ...words, inserted: text, name }]
     })
 }
 

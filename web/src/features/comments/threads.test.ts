@@ -1,3 +1,4 @@
+// @vitest-environment jsdom
 import { ChangeSet } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
 import type { Thread } from '@/api/gen/note'
@@ -59,7 +60,7 @@ describe('words in a rendered text', () => {
   it('are found among 2,000 equal tasks whose dates are formatted', () => {
     const written = '- [ ] Call Ben 📅 2031-03-15\n'.repeat(2_000)
     const shown = 'Call Ben Mar 15, 2031\n'.repeat(2_000)
-    const found = new Alignment(written, shown).inRendered(nth(written, 'Call Ben', 1_500))
+    const found = new Alignment(written, shown, false).inRendered(nth(written, 'Call Ben', 1_500))
     expect(found).toEqual(nth(shown, 'Call Ben', 1_500))
   })
 

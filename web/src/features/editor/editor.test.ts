@@ -171,7 +171,7 @@ describe('pasted rich text', () => {
 
   it.each([
     ['__init__.py and *.ts, *.js', '\\_\\_init\\_\\_.py and *.ts, *.js'],
-    ['  a[i] = b*c*d\n  e()', '  a[i] = b\\*c\\*d\n  e()'],
+    ['  a[i] = b*c*d\n  e()', '  a\\[i] = b\\*c\\*d\n  e()'],
     ['one\r\n_two_', 'one\n\\_two\\_'],
     // Pages show Markdown without formatting, too.
     ['# Title\n\n*text*', '# Title\n\n*text*'],

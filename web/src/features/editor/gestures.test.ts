@@ -400,6 +400,10 @@ it.each([
   ['- a\n  - b‸\n    - c', '- a\n  - b\n    ![](/u)\n    ‸\n    - c'],
   ['> [!tip]\n> a‸\n> b', '> [!tip]\n> a\n> ![](/u)\n> ‸\n> b'],
   ['a‸', 'a\n\n![](/u)\n‸'],
+  ['```\na‸b\n```', '```\nab\n```\n![](/u)\n‸'],
+  ['- ```\n  a‸b\n  ```', '- ```\n  ab\n  ```\n  ![](/u)\n‸'],
+  ['a `b‸c` d', 'a `b`\n\n![](/u)\n‸`c` d'],
+  ['| a | b |\n| - | - |\n| ‸ | d |', '| a | b |\n| - | - |\n| ![](/u)‸ | d |'],
 ])('a picture that is added in %j stays in its block', (before, after) => {
   const notes = editor(before)
   insertFile(notes.view, '![](/u)', false)

@@ -15,6 +15,8 @@ export function showHeading(view: EditorView): void {
   if (heading) showLine(view, heading.line)
 }
 
+const otherFields = 'input, textarea, form [contenteditable]'
+
 /**
  * Answers what happens elsewhere on the page: Ctrl/⌘ F finds text in the note, because the browser's
  * own search misses what is not drawn, the keys for undo and redo work, and links to headings lead to them.
@@ -28,7 +30,7 @@ export function usePage(editor: () => EditorView | undefined): void {
     if (key === 'f' && !event.shiftKey) {
       event.preventDefault()
       openFind(view)
-    } else if ((key === 'z' || key === 'y') && !document.activeElement?.matches('input, textarea')) {
+    } else if ((key === 'z' || key === 'y') && !document.activeElement?.matches(otherFields)) {
       const handled = runScopeHandlers(view, event, 'editor')
       if (!handled) return
       event.preventDefault()

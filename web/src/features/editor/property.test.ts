@@ -7,6 +7,7 @@ import * as fc from 'fast-check'
 import type { Token } from 'markdown-it'
 import { expect, it } from 'vitest'
 import { markdown } from '@/lib/markdown/render'
+import { notesWith } from '@/testing/notes'
 import { size } from '@/testing/size'
 import { changeBullets, changeHeading, changeNumbers, changeTasks, tick } from './format/lines'
 import { toggleLink } from './format/link'
@@ -18,68 +19,7 @@ import * as tables from './table/commands'
 import { sortAscending } from './table/sort'
 import { TestEditor } from './testing'
 
-/** In these patterns, each `x` becomes a letter. */
-const word = fc.constantFrom(
-  'x',
-  'xx',
-  'xx,',
-  '**xx**',
-  '**x x**',
-  '*x*',
-  '_xx_',
-  '~~xx~~',
-  '==xx==',
-  '`xx`',
-  '`x x`',
-  '[xx](/u)',
-  '[x **x**](/v)',
-  '**x *xx* x**',
-  'x**x**x',
-  'x\\*x',
-  'x - x',
-  'x 1. x',
-  'x # x',
-  '![](/files/1)',
-  'x&amp;x',
-  'x!x',
-  'x_x',
-  'x\\x',
-)
-const words = fc.array(word, { minLength: 1, maxLength: 3 }).map((all) => all.join(' '))
-const shape = fc.constantFrom(
-  '%',
-  '%\n%',
-  '## %',
-  '- %\n- %',
-  '1. %\n2. %\n3. %',
-  '- [ ] %\n- [x] %',
-  '- %\n  - %\n    - %',
-  '1. %\n   1. %\n   2. %',
-  '- %\n  %',
-  '> %\n> %',
-  '> - %\n> - %',
-  '```js\nxx\nx x\n```',
-  '- %\n  ```\n  xx\n  ```',
-  '---',
-  '%\n- ',
-  '- %\n  - ',
-  '- [ ] \n- [ ] %',
-  '1. %\n2. ',
-  '## ',
-  '> ',
-  '| % | x |\n| - | - |\n| x | % |',
-  '<details>\n<summary>xx</summary>\n\n%\n\n</details>',
-  '%\n===',
-  '**x\nx**',
-)
-const block = fc.tuple(shape, fc.array(words, { minLength: 3, maxLength: 3 })).map(([shape, texts]) => {
-  const rest = [...texts]
-  return shape.replace(/%/g, () => rest.pop()!)
-})
-const note = fc.array(block, { minLength: 1, maxLength: 3 }).map((blocks) => {
-  let letter = 0x100
-  return blocks.join('\n\n').replace(/(?<!\[)x|x(?!\] )/g, () => String.fromCharCode(letter++))
-})
+const note = notesWith()
 
 const isLetter = /[\u0100-\u0200]/
 

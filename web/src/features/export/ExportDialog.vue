@@ -32,7 +32,7 @@ const { progress, failure, run } = useExporting(() => emit('close'))
         class="row shrink-0 py-2 aria-disabled:opacity-60"
         :aria-disabled="!!progress"
         data-autofocus
-        @click="run(format, { id: note.id, ...content }, below)"
+        @click="run(format, { id: note.id, isRetired: !!note.retirement, ...content }, below)"
       >
         <component :is="icon" class="size-5 shrink-0 text-muted" aria-hidden="true" />
         <span>

@@ -17,7 +17,9 @@ export async function chaptersOf(notes: NotesApi, top: Chapter & { id: string },
     for (let from = 0; from < items.length; from += atOnce) {
       signal.throwIfAborted()
       const some = await Promise.all(items.slice(from, from + atOnce).map(({ id }) => notes.read(id).catch(unlessGone)))
-      for (const { id, title, body, hasChildren } of some.flat()) chapters.push({ id, title, body, below: hasChildren ? await below(id) : [] })
+      for (const { id, title, body, hasChildren, retirement } of some.flat()) {
+        chapters.push({ id, title, body, isRetired: !!retirement, below: hasChildren ? await below(id) : [] })
+      }
     }
     return chapters
   }

@@ -3,15 +3,17 @@ import { Paperclip } from '@lucide/vue'
 import { onBeforeUnmount, ref } from 'vue'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
+import { pdfType, viewPdf } from '@/lib/viewer/open'
 import { playerFor } from './player'
+import { whyNotSearchable } from './searchable'
 import SendingState from './SendingState.vue'
 import { useFiles } from './store'
 
-/** A file in a text. Sound, films and PDF open below the name, unless it `isCompact`; all others are saved. */
+/** A file in a text. A PDF opens in the viewer, and sound and films below the name, unless it `isCompact`. */
 const props = defineProps<{ id: string; name: string; size: string; isCompact?: boolean }>()
 const files = useFiles()
 const address = ref('')
-const kind = ref<'audio' | 'video' | 'pdf'>()
+const kind = ref<'audio' | 'video'>()
 const state = ref<'loading' | 'absent' | 'away'>()
 let release = () => {}
 
@@ -21,9 +23,10 @@ async function open() {
   state.value = 'loading'
   try {
     const type = await files.typeOf(props.id)
-    kind.value = type === 'application/pdf' ? 'pdf' : playerFor(type)
-    if (!kind.value || props.isCompact) saveFile(await files.read(props.id), props.name)
-    else ({ address: address.value, release } = await files.lend(props.id, kind.value !== 'pdf'))
+    kind.value = playerFor(type)
+    if (type === pdfType) void viewPdf(await files.read(props.id))
+    else if (!kind.value || props.isCompact) saveFile(await files.read(props.id))
+    else ({ address: address.value, release } = await files.lend(props.id))
     state.value = undefined
   } catch (err) {
     state.value = apiErrorOf(err).status === 404 ? 'absent' : 'away'
@@ -38,7 +41,7 @@ async function failed({ target }: Event) {
   const { code } = (target as HTMLMediaElement).error!
   close()
   const content = code === MediaError.MEDIA_ERR_NETWORK ? undefined : await files.read(props.id).catch(() => undefined)
-  if (content) saveFile(content, props.name)
+  if (content) saveFile(content)
   else state.value = 'away'
 }
 onBeforeUnmount(close)
@@ -50,11 +53,9 @@ onBeforeUnmount(close)
       <Paperclip class="icon" aria-hidden="true" />{{ name }}
     </button>
     <span class="note">{{ state ? $t(`files.${state}`, { name }) : size }}</span>
+    <span v-if="whyNotSearchable(id)" class="note">{{ whyNotSearchable(id) }}</span>
     <SendingState :id="id" />
-    <template v-if="address">
-      <iframe v-if="kind === 'pdf'" :src="address" :title="name" />
-      <component :is="kind" v-else :src="address" controls autoplay playsinline @error="failed" />
-    </template>
+    <component :is="kind" v-if="address" :src="address" controls autoplay playsinline @error="failed" />
   </span>
 </template>
 
@@ -76,14 +77,10 @@ onBeforeUnmount(close)
   font-family: var(--font-sans);
   font-size: var(--text-s);
 }
-:is(audio, video, iframe) {
+:is(audio, video) {
   display: block;
   width: 100%;
   margin-top: 0.5rem;
   border-radius: 6px;
-}
-iframe {
-  height: min(80vh, 60rem);
-  border: 1px solid var(--line);
 }
 </style>

@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { Maximize2 } from '@lucide/vue'
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
+import { enlargeLabel, viewPicture } from '@/lib/viewer/open'
 import { pictureAddressOf } from './address'
-import PicturePreview from './PicturePreview.vue'
 import SendingState from './SendingState.vue'
 import { useFiles } from './store'
 
@@ -15,9 +14,9 @@ const address = ref('')
 /** With `:src`, Vue would set an empty address for a moment, which WebKit reports as a broken picture. */
 const source = computed(() => (address.value ? { src: address.value } : {}))
 const failure = ref<'absent' | 'away' | 'unknown'>()
-const content = shallowRef<Blob>()
-/** Undefined until the first preview: a note may have hundreds of pictures. */
-const enlarged = ref<boolean>()
+const content = shallowRef<File>()
+/** In pixels. The button would cover a narrower picture. */
+const leastWithButton = 120
 /** Milliseconds until a picture is asked for again that may still be on its way. */
 let pause = 1_000
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -39,40 +38,33 @@ onBeforeUnmount(() => {
   URL.revokeObjectURL(address.value)
 })
 
+const enlarge = () => viewPicture({ name: props.name, address: address.value, content: content.value })
+
 /** In the editor a click sets the cursor, and in a link it follows the link. */
 function clicked({ target }: MouseEvent) {
-  if (address.value && !(target as Element).closest('a, .cm-content')) enlarged.value = true
+  if (address.value && !(target as Element).closest('a, .cm-content')) void enlarge()
 }
 </script>
 
 <template>
   <span class="picture">
-    <button v-if="failure === 'unknown'" type="button" class="touch hint" @click="saveFile(content!, name)">
+    <button v-if="failure === 'unknown'" type="button" class="touch hint" @click="saveFile(content!)">
       {{ $t('files.unknown', { name }) }}
     </button>
     <button v-else-if="failure" type="button" class="touch hint" @click="load">
       {{ $t(`files.${failure}`, { name }) }}
     </button>
-    <span v-else class="frame">
+    <span v-else class="enlargeable">
       <img v-bind="source" :alt="name" :width="width" :height="height" @error="failure = 'unknown'" @click="clicked" />
       <button
-        v-if="address"
+        v-if="address && (width ?? Infinity) >= leastWithButton"
         type="button"
         class="enlarge touch-square"
-        :aria-label="$t(name ? 'files.enlarge' : 'files.enlargeUnnamed', { name })"
-        :title="$t(name ? 'files.enlarge' : 'files.enlargeUnnamed', { name })"
-        @click.stop.prevent="enlarged = true"
-      >
-        <Maximize2 aria-hidden="true" />
-      </button>
+        :aria-label="enlargeLabel(name)"
+        :title="enlargeLabel(name)"
+        @click.stop.prevent="enlarge"
+      />
     </span>
-    <PicturePreview
-      v-if="enlarged !== undefined"
-      v-model:open="enlarged"
-      :name="name"
-      :address="address"
-      :content="content!"
-    />
     <SendingState :id="id" />
   </span>
 </template>
@@ -89,39 +81,6 @@ img {
   height: auto;
   border-radius: 6px;
   background: var(--surface-sunken);
-}
-.frame {
-  position: relative;
-  display: inline-block;
-  max-width: 100%;
-  vertical-align: top;
-}
-.enlarge {
-  position: absolute;
-  top: 0;
-  inset-inline-end: 0;
-  display: grid;
-  place-items: center;
-  padding: 0.375rem;
-}
-.enlarge svg {
-  box-sizing: content-box;
-  width: 1rem;
-  height: 1rem;
-  padding: 0.375rem;
-  border-radius: 6px;
-  background: var(--surface-raised);
-  color: var(--text-muted);
-}
-@media (hover: hover) {
-  .frame:not(:hover, :focus-within) .enlarge {
-    opacity: 0;
-  }
-}
-@media print {
-  .enlarge {
-    display: none;
-  }
 }
 .hint {
   padding: 0.5rem 0.875rem;

@@ -44,6 +44,3 @@ export async function upload(send: Send, file: NewFile, progress: (sent: number)
     progress(received)
   }
 }
-
-/** The content of a file. Large ones may take long. */
-export const download = (send: Send, id: string): Promise<Blob> => send<Blob>(`/api/v1/files/${id}`, { file: true, timeout: 600_000 })

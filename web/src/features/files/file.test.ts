@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { sender } from '@/api/http'
+import { download } from './name'
 import { sizeOfPicture } from './picture'
 import { sizeInWords } from './size'
 
@@ -13,4 +15,14 @@ it.each([
   ['no drawing', undefined],
 ])('finds the size of the drawing %j', async (text, size) => {
   expect(await sizeOfPicture(new Blob([text], { type: 'image/svg+xml' }))).toEqual(size)
+})
+
+it.each([
+  ['filename=Plan.xlsx', 'Plan.xlsx'],
+  ['filename="a; \\"b\\" 5%.txt"', 'a; "b" 5%.txt'],
+  ["filename*=utf-8''Pl%C3%A4ne%20&%20mehr.bin", 'Pläne & mehr.bin'],
+])('a download with %s is named %s', async (parameter, name) => {
+  const headers = { 'Content-Disposition': `attachment; ${parameter}`, 'Content-Type': 'text/csv' }
+  const send = sender(async () => new Response('a', { headers }))
+  expect(await download(send, '/file')).toMatchObject({ name, type: 'text/csv', size: 1 })
 })

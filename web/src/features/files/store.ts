@@ -2,15 +2,17 @@ import { createStore, del, entries, set } from 'idb-keyval'
 import { defineStore } from 'pinia'
 import { reactive } from 'vue'
 import { ours } from '@/api/base'
+import { isOutage } from '@/api/problem'
 import { randomUUID } from '@/api/random'
 import { findText, t } from '@/i18n'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
+import { storedPicture } from '@/data/offline/pinned/records'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
-import { download, type NewFile, upload } from './api'
+import { type NewFile, upload } from './api'
 import { markdownFor } from './link'
-import { nameFor } from './name'
+import { download, nameFor } from './name'
 import { sizeOfPicture } from './picture'
 import { admit, typeAt } from './player'
 import { sizeInWords } from './size'
@@ -18,6 +20,7 @@ import { sizeInWords } from './size'
 /** A file that is kept on the device until it was sent. */
 interface Waiting extends NewFile {
   user: string
+  content: File
 }
 
 export interface Progress {
@@ -33,6 +36,13 @@ const maxHeld = 40
 /** The refusals that end when somebody makes room. They get a notice, because the file's place may be out of view. */
 const lackOfRoom = ['disk-full', 'disk-limit-reached', 'storage-limit-reached']
 
+/** The picture of a pinned note, in place of a download that failed. */
+async function fromDevice(id: string, failure: unknown): Promise<File> {
+  const picture = isOutage(failure) && (await storedPicture(id))
+  if (!picture) throw failure
+  return picture
+}
+
 /** Sends new files, and has the content of those in the texts that this person reads. */
 export const useFiles = defineStore('files', () => {
   const { send, keeper } = useRuntime()
@@ -41,7 +51,7 @@ export const useFiles = defineStore('files', () => {
   const device = createStore(ours('noteworks-files'), 'files')
   const waiting = new Map<string, Waiting>()
   const progress = reactive(new Map<string, Progress>())
-  const contents = new Map<string, Promise<Blob>>()
+  const contents = new Map<string, Promise<File>>()
 
   /**
    * Puts a file into a note, whose id may be known later. Returns its id and the Markdown that shows it.
@@ -133,12 +143,12 @@ export const useFiles = defineStore('files', () => {
   }
 
   /** The content of a file, from the device if it was not sent yet. */
-  function read(id: string): Promise<Blob> {
+  function read(id: string): Promise<File> {
     const here = waiting.get(id)
     if (here) return Promise.resolve(here.content)
     let content = contents.get(id)
     if (!content) {
-      content = download(send, id)
+      content = download(send, pathOf(id)).catch((err: unknown) => fromDevice(id, err))
       content.catch(() => contents.delete(id))
       hold(id, content)
     }
@@ -154,9 +164,9 @@ export const useFiles = defineStore('files', () => {
   const playing: string[] = []
   keeper.subscribe({ renewed: (token) => playing.forEach((path) => admit(path, token)), ended: () => playing.forEach((path) => admit(path)) })
 
-  /** An address of a file, until it is released. `inRanges` does not wait until all of it is here. */
-  async function lend(id: string, inRanges: boolean): Promise<{ address: string; release(): void }> {
-    if (!inRanges || isHere(id)) {
+  /** An address at which a player reads a file, until it is released. */
+  async function lend(id: string): Promise<{ address: string; release(): void }> {
+    if (isHere(id)) {
       const address = URL.createObjectURL(await read(id))
       return { address, release: () => URL.revokeObjectURL(address) }
     }
@@ -170,7 +180,7 @@ export const useFiles = defineStore('files', () => {
     return { address, release }
   }
 
-  function hold(id: string, content: Promise<Blob>) {
+  function hold(id: string, content: Promise<File>) {
     contents.set(id, content)
     if (contents.size > maxHeld) contents.delete(contents.keys().next().value!)
   }

@@ -18,6 +18,7 @@ watchEffect(() => (document.title = `${props.title} · ${t('app.name')}`))
       <div class="mb-8 flex items-center gap-1">
         <IconButton v-if="!shell.railVisible" :label="$t('rail.open')" class="-ms-2" @click="shell.toggleRail"><Menu class="size-5" aria-hidden="true" /></IconButton>
         <h1 class="text-xl font-bold tracking-tight">{{ title }}</h1>
+        <div v-if="$slots.actions" class="ms-auto flex items-center gap-1"><slot name="actions" /></div>
       </div>
       <slot />
     </div>

@@ -4,5 +4,7 @@ import { ref } from 'vue'
 /** Lets any component move the focus to the editor of the open note. */
 export const useEditorFocus = defineStore('editor-focus', () => {
   const wanted = ref(0)
-  return { wanted, request: () => wanted.value++ }
+  /** The id of a note from a template. When it opens, typing replaces its title. */
+  const unnamed = ref<string>()
+  return { wanted, unnamed, request: () => wanted.value++ }
 })

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { ref } from 'vue'
 
-export type RightTab = 'outline' | 'comments' | 'history' | 'access'
+export type RightTab = 'outline' | 'comments' | 'history'
 
 /** Whether notes open for reading or writing; the same for all notes. */
 export const useModes = defineStore('modes', () => {

@@ -8,6 +8,7 @@ import { useSettings } from './settings'
 const [leastNoteWidth, fullRightRailWidth] = [544, 368]
 /** Comments get narrower before they cover the note, so that their words stay in view. */
 const leastCommentsWidth = 296
+const leastBoardWidth = 260
 
 /** Which panels beside the note are open. */
 export const useShell = defineStore('shell', () => {
@@ -38,11 +39,18 @@ export const useShell = defineStore('shell', () => {
   /** Until a linked note has loaded, it is not known whether it is in a tree. */
   const awaitsFirstNote = ref(false)
 
+  const freeWidth = computed(
+    () => spareWidth.value - (modes.rightRail && rightRailFits.value ? rightRailWidth.value : 0),
+  )
+  /** The pixels for a board beside its open card; 0 if it does not fit. */
+  const boardWidth = computed(() =>
+    freeWidth.value < leastBoardWidth ? 0 : Math.max(leastBoardWidth, freeWidth.value * 0.85),
+  )
+
   /** Without the rail, the list is the way to other notes. It gives way before the note does. */
   const listBeside = computed(() => {
-    const taken = modes.rightRail && rightRailFits.value ? rightRailWidth.value : 0
     const isWanted = settings.saved.listBeside && !awaitsFirstNote.value
-    return (isWanted || !railVisible.value) && spareWidth.value - taken >= listWidth.value
+    return (isWanted || !railVisible.value) && freeWidth.value >= listWidth.value
   })
 
   function toggleRail(): void {
@@ -60,6 +68,7 @@ export const useShell = defineStore('shell', () => {
     rightRailFits,
     rightRailWidth,
     listWidth,
+    boardWidth,
     awaitsFirstNote,
     listBeside,
     toggleRail,

@@ -38,7 +38,7 @@ export function useNotePlace({ session, pane, view, writing }: NotePlaceOptions)
     if (pending) return pending
     const top = pane.value!.getBoundingClientRect().top
     const position = view()?.positionAt(top)
-    const editorHadFocus = !!document.activeElement?.closest('.cm-editor')
+    const editorHadFocus = !!document.activeElement?.matches('.editor .cm-editor :not(.nw-view, .nw-view *)')
     const place = { scrollTop: pane.value!.scrollTop, editorHadFocus }
     if (position === undefined) return place
     const offset = (view()?.heightOf(position) ?? top) - top

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
 import { ChangeSet } from '@codemirror/state'
-import { computed, nextTick, ref } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
+import { usePhone } from '@/ui/media'
 import { useNotices } from '@/ui/notices'
 import { changes } from '@/lib/merging/diff'
 import { findBlock } from '@/lib/markdown/frontMatter'
@@ -34,6 +35,14 @@ const shownBlock = computed(() => {
   return recent.reduce((text, { name, value }) => setProperty(text, name, value) ?? text, props.block)
 })
 const properties = computed(() => propertiesIn(findBlock(shownBlock.value)))
+
+/** On a phone, more than so many would push the text off the screen. */
+const [maxOnPhone, whenFolded] = [4, 3]
+const phone = usePhone()
+const isUnfolded = ref(false)
+watch(adding, (is) => (isUnfolded.value ||= is), { immediate: true })
+const isFolded = computed(() => phone.value && !isUnfolded.value && properties.value.length > maxOnPhone)
+const shown = computed(() => (isFolded.value ? properties.value.slice(0, whenFolded) : properties.value))
 
 /** The pointer or the focus has been in the form. */
 const isUsed = ref(false)
@@ -75,7 +84,7 @@ function remove(name: string, previous: Value): void {
 <template>
   <section :aria-label="$t('properties.label')" @pointerenter="isUsed = true" @focusin="isUsed = true">
     <dl v-if="properties.length" class="grid grid-cols-[minmax(5rem,25%)_minmax(0,1fr)] items-start gap-x-2">
-      <template v-for="{ name, value, source } in properties" :key="name">
+      <template v-for="{ name, value, source } in shown" :key="name">
         <dt class="touch flex min-h-8 items-center text-s text-muted [overflow-wrap:anywhere]">
           <bdi>{{ name }}</bdi>
         </dt>
@@ -106,6 +115,9 @@ function remove(name: string, previous: Value): void {
         </dd>
       </template>
     </dl>
+    <button v-if="isFolded" type="button" class="touch text-s text-accent" @click="isUnfolded = true">
+      {{ $t('properties.more', properties.length - whenFolded) }}
+    </button>
     <NewProperty
       v-if="adding"
       :offers="offers"

@@ -5,7 +5,17 @@ import { RouterLink } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
 import { handleKey, isForInputMethod } from '@/ui/inputMethod'
 import { isDay } from '@/lib/markdown/day'
-import { identityOf, isSameValue, labelOf, linkIn, textsOf, type Value, webLinkIn } from '@/lib/properties/value'
+import {
+  identityOf,
+  isSameName,
+  isSameValue,
+  labelOf,
+  linkIn,
+  spelledAs,
+  textsOf,
+  type Value,
+  webLinkIn,
+} from '@/lib/properties/value'
 import { isSearch, useChoices } from './choices'
 import ValueLabel from './ValueLabel.vue'
 import ValueText from './ValueText.vue'
@@ -37,7 +47,11 @@ const choices = useChoices(search, () => props.offered.filter((text) => !isChose
 const target = (text: string) => (linkIn(text)?.address.startsWith('/n/') ? linkIn(text)!.address : undefined)
 const isFile = (text: string) => linkIn(text)?.address.startsWith('/files/')
 
-function take(text: string): void {
+/** The case matters in an address, and if it is all that the person has changed. */
+const keepsCase = (text: string) => isSameName(text, initial) || !!webLinkIn(text)
+
+function take(given: string): void {
+  const text = keepsCase(given) ? given : spelledAs(props.offered, given)
   if (text && !isChosen(text)) chosen.value = isList ? [...chosen.value, text] : [text]
   typed.value = ''
 }

@@ -1,16 +1,15 @@
-import { replaceViews } from '@/lib/markdown/view'
 import { readViews } from '@/lib/properties/view'
 
-/** The property and the columns of each board in a text. */
-export function boardsIn(text: string): { name: string; values: string[] }[] {
-  const sources: string[] = []
-  replaceViews(text, (fenced) => {
-    sources.push(fenced.trim().split('\n').slice(1, -1).join('\n'))
-    return ''
+export interface Board {
+  /** Of its property. */
+  name: string
+  values: string[]
+}
+
+/** The property and the columns of each board of `source` among the blocks of the note `owner`. */
+export function boardsOf(blocks: string[], owner: string | undefined, source: string | undefined): Board[] {
+  return blocks.flatMap(readViews).flatMap((view) => {
+    if ('refused' in view || !view.groupBy || (view.from?.id ?? owner) !== source) return []
+    return [{ name: view.groupBy.property, values: view.groupOrder }]
   })
-  return sources
-    .flatMap(readViews)
-    .flatMap((view) =>
-      'refused' in view || !view.groupBy ? [] : [{ name: view.groupBy.property, values: view.groupOrder }],
-    )
 }

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { getCurrentInstance, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
 import { diff } from '@/lib/merging/diff'
+import { offerEmbeds } from '@/lib/markdown/embeds'
 import { furnish, reveal } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
+import { viewsIn } from '@/lib/markdown/view'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { mountFiles, unmountFiles } from '../files/mount'
 import { hideViews, showViews, type ViewOwner } from '../views/mount'
@@ -31,6 +33,7 @@ const tick = props.canTick ? (task: HTMLElement) => emit('tick', boxes().findInd
 function render() {
   const page = host.value!
   const content = renderMarkdown(props.source)
+  const views = props.owner ? viewsIn(content) : []
   const blocks = [...(props.earlier === undefined ? content : compared(renderMarkdown(props.earlier), content)).children]
   const sources = blocks.map((block) => block.outerHTML)
   const focused = boxes().findIndex((box) => box === document.activeElement)
@@ -39,8 +42,9 @@ function render() {
     fresh.append(...blocks.slice(bFrom, bTo))
     furnish(fresh, wanted, tick)
     mountFiles(fresh, app)
+    offerEmbeds(fresh)
     void showNames(fresh)
-    if (props.owner) showViews(fresh, props.owner, app)
+    if (props.owner) showViews(fresh, views, props.owner, app)
     void drawLate(fresh).then((changed) => changed && host.value && emit('rendered'))
     if (shown.length) flash([...fresh.children])
     const replaced = [...page.children].slice(aFrom, aTo)

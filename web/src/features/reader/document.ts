@@ -10,6 +10,7 @@ export interface Chapter {
   id?: string
   title: string
   body: string
+  isRetired?: boolean
   below?: Chapter[]
 }
 
@@ -42,6 +43,7 @@ export async function sectionsOf(
     await progress?.(sections.length + 1, all.length)
     const text = await stillOf(chapter, wanted)
     namePlaces(text, chapter)
+    markIfRetired(text, chapter)
     const section = Object.assign(document.createElement('section'), { id: chapter.place, className: /^\d+$/.test(chapter.number) ? 'chapter chapter-main' : 'chapter' })
     if (chapter.title || all.length > 1) section.append(titled('h1', chapter))
     if (!chapter.number && all.length > 1) section.append(contentsOf(all.slice(1)))
@@ -52,6 +54,13 @@ export async function sectionsOf(
   const ids = new Set(sections.flatMap((section) => [...section.querySelectorAll('[id]')].map(({ id }) => id)))
   for (const section of sections) for (const link of section.querySelectorAll<HTMLAnchorElement>('article a')) relink(link, section.id, places, ids)
   return sections
+}
+
+export function markIfRetired(text: HTMLElement, { isRetired }: Pick<Chapter, 'isRetired'>): void {
+  if (!isRetired) return
+  const notice = document.createElement('p')
+  notice.append(Object.assign(document.createElement('strong'), { textContent: t('reader.retired') }))
+  text.prepend(notice)
 }
 
 function titled<Tag extends 'h1' | 'a'>(tag: Tag, { number, title }: Placed): HTMLElementTagNameMap[Tag] {

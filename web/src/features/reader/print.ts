@@ -1,4 +1,7 @@
+import { useQueryClient } from '@tanstack/vue-query'
 import { onBeforeUnmount, onMounted } from 'vue'
+import type { Note } from '@/api/gen/note'
+import { keys } from '@/data/runtime/keys'
 import { loadAhead } from '@/ui/loadAhead'
 import { hasCommand } from '@/ui/platform'
 import { drawAhead, showDiagram } from '@/lib/markdown/diagrams'
@@ -8,7 +11,7 @@ import { renderMarkdown } from '@/lib/markdown/render'
 import { withoutBlock } from '@/lib/markdown/frontMatter'
 import { viewsIn } from '@/lib/markdown/view'
 import { shownViews } from '../views/mount'
-import { type Chapter, sectionsOf } from './document'
+import { type Chapter, markIfRetired, sectionsOf } from './document'
 import './document.css'
 import { fitToPaper } from './fit'
 import { forgetNames, showNames } from './names'
@@ -41,18 +44,24 @@ function onPaper(sections: HTMLElement[]): HTMLElement {
  * Prints the open note also by the browser's own menu. That cannot wait, so the paper then has the pictures
  * and diagrams that are there, and the rows that are shown.
  */
-export function usePrint(note: () => Chapter): void {
+export function usePrint(content: () => Chapter): void {
+  const client = useQueryClient()
+  function note(): Chapter {
+    const shown = content()
+    return { ...shown, isRetired: !!client.getQueryData<Note>(keys.note(shown.id ?? ''))?.retirement }
+  }
   let page: HTMLElement | undefined
   let withProperties = withoutBlock
 
   function show() {
     hide()
     if (document.querySelector('.on-paper')) return // printSections has made it
-    const { title, body } = note()
+    const { title, body, isRetired } = note()
     const text = document.createElement('article')
     text.className = 'prose'
     text.append(renderMarkdown(withProperties(body)))
     for (const { block, source } of viewsIn(text)) block.replaceWith(renderMarkdown(shownViews.get(source)?.() ?? ''))
+    markIfRetired(text, { isRetired })
     furnish(text, shownImages())
     nameFiles(text)
     unfold(text)

@@ -2,7 +2,7 @@
 import { addDays, today } from '@/lib/markdown/day'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
-import DayGrid from './DayGrid.vue'
+import DayGrid from '../days/DayGrid.vue'
 
 /** Chooses the date of a task. An empty day removes it. */
 defineProps<{ day?: string }>()

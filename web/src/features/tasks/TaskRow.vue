@@ -14,7 +14,7 @@ const emit = defineEmits<{ tick: []; pick: []; open: [] }>()
 const text = useId()
 const live = useLive()
 const isOffline = computed(() => live.trouble === 'offline')
-const canChange = computed(() => props.task.canEdit && !isOffline.value)
+const canChange = computed(() => props.task.canEdit && !props.task.locked && !isOffline.value)
 const isOverdue = computed(() => !props.task.done && !!props.task.due && props.task.due < today())
 const place = computed(() => {
   const { noteTitle, heading, parent } = props.task
@@ -22,6 +22,7 @@ const place = computed(() => {
 })
 const remark = computed(() => {
   if (!props.task.canEdit) return 'readOnly'
+  if (props.task.locked) return 'locked'
   if (isOffline.value) return 'offline'
   return props.task.cancelled && props.task.done ? 'cancelled' : undefined
 })

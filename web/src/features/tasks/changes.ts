@@ -47,8 +47,10 @@ export function useChanges(): Changes {
   }
 
   async function save(listed: Task, values: Values): Promise<void> {
-    const to = await notes.changeTask(listed.noteId, { ...values, ref: refOf(listed) })
-    saved.set(keyOf(listed), { from: listed, to })
+    const ref = refOf(listed)
+    const to = await notes.changeTask(listed.noteId, { ...values, ref })
+    // With the ref from before a tick, undoing it brings back a box such as `[/]`.
+    saved.set(keyOf(listed), { from: listed, to: values.due === undefined ? { ...to, ref } : to })
   }
 
   async function change(listed: Task, values: Values): Promise<boolean> {

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { Globe, Lock } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { RouterLink } from 'vue-router'
+import { RouterLink, useRoute } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import { usePhone } from '@/ui/media'
 import { usePublicAbove } from '../sharing/queries'
+import { boardOf } from '../layout/board'
 import { useExpanded } from './expanded'
 import { usePath } from './queries'
 
@@ -18,8 +19,14 @@ const phone = usePhone()
 const whole = ref(false)
 /** A long path shows only its end, until the person asks for all of it. */
 const shown = computed(() => (whole.value || path.value.length <= (phone.value ? 2 : 4) ? path.value : path.value.slice(phone.value ? -1 : -3)))
-// The rail shows where the note is.
-watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ id }) => expanded.setOpen(id, true)), { immediate: true })
+const route = useRoute()
+/** The rail shows where the note is, unless it is a card beside its board. */
+const unfolded = computed(() => (boardOf(route) ? [] : path.value.map(({ id }) => id)))
+watch(
+  () => unfolded.value.join(),
+  () => unfolded.value.forEach((id) => expanded.setOpen(id, true)),
+  { immediate: true },
+)
 </script>
 
 <template>

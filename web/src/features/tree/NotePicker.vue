@@ -5,6 +5,7 @@ import { computed, provide, reactive, ref } from 'vue'
 import type { NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import ErrorNote from '@/ui/ErrorNote.vue'
+import { handleKey } from '@/ui/inputMethod'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { treeUse } from './context'
@@ -16,6 +17,7 @@ import { canEdit } from './queries'
 const props = defineProps<{ hidden?: string[]; noTop?: boolean; anyRole?: boolean }>()
 const allowed = (item: NoteItem) => props.anyRole || canEdit(item)
 const chosen = defineModel<string | null>({ required: true })
+const emit = defineEmits<{ confirm: [] }>()
 const { notes } = useRuntime()
 const inRail = useExpanded()
 const opened = reactive(new Map<string, boolean>())
@@ -38,11 +40,27 @@ const search = useQuery<NoteItem[]>({
 })
 const isHidden = (item: NoteItem) => [item, ...(item.path ?? [])].some(({ id }) => props.hidden?.includes(id))
 const found = computed(() => (search.data.value ?? []).filter((item) => allowed(item) && !isHidden(item)))
+
+/** Chooses the first hit. Without a search, it confirms the present choice. */
+function enter(event: KeyboardEvent): void {
+  event.preventDefault()
+  if (!wanted.value) emit('confirm')
+  else if (found.value[0] && !search.isPlaceholderData.value) chosen.value = found.value[0].id
+}
 </script>
 
 <template>
   <div class="flex min-h-0 flex-col gap-2">
-    <input v-model="text" type="search" class="field" maxlength="200" autocomplete="off" :aria-label="$t('tree.find')" :placeholder="$t('tree.find')" />
+    <input
+      v-model="text"
+      type="search"
+      class="field"
+      maxlength="200"
+      autocomplete="off"
+      :aria-label="$t('tree.find')"
+      :placeholder="$t('tree.find')"
+      @keydown.enter="handleKey($event, () => enter($event))"
+    />
     <div class="scroll -mx-2 h-72 px-2 pb-2">
       <template v-if="wanted">
         <ErrorNote v-if="search.error.value instanceof ApiError" :error="search.error.value" :title="$t('search.failed')" :retry="search.refetch" />

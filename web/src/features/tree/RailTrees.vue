@@ -5,6 +5,7 @@ import { useRoute } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import IconButton from '@/ui/IconButton.vue'
 import { useSession } from '@/data/session/store'
+import { boardOf } from '../layout/board'
 import { treeUse } from './context'
 import { useExpanded } from './expanded'
 import NoteTree from './NoteTree.vue'
@@ -20,7 +21,8 @@ const open = useOpening()
 const naming = ref(false)
 const menu = shallowRef<{ item: NoteItem; x: number; y: number }>()
 let menus = 0
-const current = computed(() => (route.name === 'note' ? String(route.params.id) : null))
+/** The tree does not unfold for a card beside its board. */
+const current = computed(() => (route.name === 'note' ? (boardOf(route) ?? String(route.params.id)) : null))
 const note = useCachedNote(() => current.value, false)
 const path = usePath(() => note.value)
 provide(treeUse, {

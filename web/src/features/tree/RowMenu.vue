@@ -14,7 +14,7 @@ import { useNoteActions } from '../actions/note'
 import { useTree } from './context'
 import { useCreating } from './creating'
 import { useMoving } from './moving'
-import { canEdit, canPlace } from './queries'
+import { canAddBelow, canEdit, canPlace } from './queries'
 import RenameDialog from './RenameDialog.vue'
 
 /** The menu of a row in the sidebar, at a point in the window. */
@@ -34,9 +34,10 @@ const trash = (item: NoteItem) => (tree.trail?.value.includes(item.id) ? actions
 const entries = computed(() => {
   const { item } = props
   const canMove = canPlace(item) && session.can('share')
+  const canRename = canEdit(item) && !item.locked && !item.retirement
   return [
-    { label: 'tree.rename', icon: Pencil, shown: canEdit(item), run: () => (renaming.value = true) },
-    { label: 'tree.add', icon: Plus, shown: canEdit(item), run: () => creating.below(item) },
+    { label: 'tree.rename', icon: Pencil, shown: canRename, run: () => (renaming.value = true) },
+    { label: 'tree.add', icon: Plus, shown: canAddBelow(item), run: () => creating.below(item) },
     { label: 'tree.moveTo', icon: FolderInput, shown: canMove, run: () => (moving.choosing = [item]) },
     { label: 'tree.duplicate', icon: Copy, shown: true, run: () => creating.duplicate(item, false) },
     { label: 'tree.duplicateAll', icon: Copy, shown: item.hasChildren, run: () => creating.duplicate(item, true) },

@@ -2,20 +2,29 @@
 import { ChevronDown, LayoutTemplate } from '@lucide/vue'
 import { useQuery } from '@tanstack/vue-query'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuLabel, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, shallowRef } from 'vue'
+import type { NoteItem } from '@/api/gen/note'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { useCreating } from './creating'
 import { templateTag } from './templateTag'
 
-/** Offers the templates that the person sees, for a new note below `parent` or at the top. */
-defineProps<{ parent?: { id: string } }>()
+const TemplatePlace = defineAsyncComponent(() => import('./TemplatePlace.vue'))
+
+/** Offers the templates that the person sees, for a new note below `parent`. Without one, it asks for the place. */
+const props = defineProps<{ parent?: { id: string } }>()
 const { notes } = useRuntime()
 const creating = useCreating()
 const fields = { date: '{{date}}', name: '{{name}}' }
 const open = ref(false)
 const query = useQuery({ queryKey: keys.templates, queryFn: ({ signal }) => notes.list({ tag: templateTag, limit: 100 }, signal), enabled: open, staleTime: 0 })
 const templates = computed(() => [...(query.data.value?.items ?? [])].sort((a, b) => a.title.localeCompare(b.title)))
+const placed = shallowRef<NoteItem>()
+
+function choose(template: NoteItem): void {
+  if (props.parent) void creating.below(props.parent, template.id)
+  else placed.value = template
+}
 </script>
 
 <template>
@@ -29,8 +38,9 @@ const templates = computed(() => [...(query.data.value?.items ?? [])].sort((a, b
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent align="start" :side-offset="4" :collision-padding="8" class="float scroll z-60 max-h-96 w-72 rounded-lg bg-raised p-1 shadow-float outline-none">
-        <DropdownMenuItem v-for="{ id, title } in templates" :key="id" class="row menu-item" @select="creating.below(parent, id)">
-          <LayoutTemplate class="size-4.5 shrink-0 text-muted" aria-hidden="true" /><bdi class="truncate">{{ title || $t('common.untitled') }}</bdi>
+        <DropdownMenuItem v-for="one in templates" :key="one.id" class="row menu-item" @select="choose(one)">
+          <LayoutTemplate class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
+          <bdi class="truncate">{{ one.title || $t('common.untitled') }}</bdi>
         </DropdownMenuItem>
         <DropdownMenuItem v-if="query.isError.value" class="row menu-item text-danger" @select.prevent="query.refetch()">
           {{ $t('error.title.load') }}. {{ $t('common.retry') }}
@@ -41,4 +51,5 @@ const templates = computed(() => [...(query.data.value?.items ?? [])].sort((a, b
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>
+  <TemplatePlace v-if="placed" :template="placed" @close="placed = undefined" />
 </template>

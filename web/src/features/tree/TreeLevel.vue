@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, nextTick, useTemplateRef, watchEffect } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watchEffect } from 'vue'
+import type { NoteItem } from '@/api/gen/note'
 import { entryOf, useNoteCache } from '@/data/cache/cache'
 import { useTree } from './context'
 import { useCachedNote, useLevel } from './queries'
@@ -11,7 +12,14 @@ const emit = defineEmits<{ empty: [is: boolean] }>()
 const tree = useTree()
 const cache = useNoteCache()
 const { query, items, error } = useLevel(() => props.of)
-const shown = computed(() => items.value.filter(({ id }) => !tree.hidden?.includes(id)))
+const listed = computed(() => items.value.filter(({ id }) => !tree.hidden?.includes(id)))
+
+/** Retired notes are folded away, unless their parent is retired, too, or the open note is in them. */
+const showsRetired = ref(false)
+const isFolded = ({ id, retirement }: NoteItem) =>
+  !!retirement && !(retirement.inherited && props.depth) && !showsRetired.value && !tree.trail?.value.includes(id)
+const shown = computed(() => listed.value.filter((item) => !isFolded(item)))
+const folded = computed(() => listed.value.length - shown.value.length)
 const more = computed(() => query.hasNextPage.value || !!error.value)
 
 /** The open note, or the one above it, has a row also if it is on a page that was not read yet. */
@@ -29,7 +37,14 @@ const ahead = computed(() => {
 })
 
 const list = useTemplateRef('list')
-watchEffect(() => emit('empty', query.isSuccess.value && !shown.value.length && !more.value))
+watchEffect(() => emit('empty', query.isSuccess.value && !listed.value.length && !more.value))
+
+async function unfold() {
+  const first = listed.value.findIndex(isFolded)
+  showsRetired.value = true
+  await nextTick()
+  ;(list.value?.children[first] as HTMLElement | undefined)?.focus()
+}
 
 /** Reads the next page, or repeats what failed. The focus goes on to the first new row. */
 async function read() {
@@ -41,7 +56,7 @@ async function read() {
 </script>
 
 <template>
-  <ul v-if="shown.length || more" ref="list" :role="depth ? 'group' : 'tree'" :aria-labelledby="labelledBy">
+  <ul v-if="listed.length || more" ref="list" :role="depth ? 'group' : 'tree'" :aria-labelledby="labelledBy">
     <TreeRow
       v-for="(item, index) in shown"
       :key="item.id"
@@ -51,6 +66,18 @@ async function read() {
       :stop="!depth && !index"
       :seems-private="seemsPrivate"
     />
+    <li
+      v-if="folded"
+      role="treeitem"
+      aria-selected="false"
+      :tabindex="shown.length || depth ? -1 : 0"
+      class="row cursor-pointer text-s text-muted -outline-offset-2"
+      :style="{ paddingInlineStart: `${2 + Math.min(depth, 8) * 0.75}rem` }"
+      @click="unfold"
+      @keydown.enter.stop="unfold"
+    >
+      {{ $t('trust.folded', folded) }}
+    </li>
     <li
       v-if="more"
       role="treeitem"

@@ -10,7 +10,7 @@ import { useCreating } from './creating'
 import { useDrag } from './drag'
 import { sideways } from './keyboard'
 import NoteIcon from './NoteIcon.vue'
-import { canEdit, canPlace } from './queries'
+import { canAddBelow, canPlace } from './queries'
 import TreeLevel from './TreeLevel.vue'
 
 /**
@@ -75,7 +75,7 @@ function onKey(event: KeyboardEvent) {
     class="outline-none"
     :tabindex="stop ? 0 : -1"
     :aria-label="item.restricted ? `${title}, ${$t('tree.restricted')}` : title"
-    :aria-description="isMarked ? $t('tree.shared') : undefined"
+    :aria-description="item.retirement ? $t('trust.retired') : isMarked ? $t('tree.shared') : undefined"
     :aria-expanded="item.hasChildren ? open : undefined"
     :aria-selected="current"
     :aria-disabled="disabled || undefined"
@@ -85,7 +85,11 @@ function onKey(event: KeyboardEvent) {
     <div
       ref="row"
       class="tree-row row group relative cursor-pointer gap-0! py-0! pe-0!"
-      :class="[current && 'bg-accent-soft! font-medium', disabled && 'text-muted', drag.zone.value]"
+      :class="[
+        current && 'bg-accent-soft! font-medium',
+        (disabled || item.retirement) && 'text-muted',
+        drag.zone.value,
+      ]"
       :style="{ paddingInlineStart: `${0.125 + Math.min(depth, 8) * 0.75}rem` }"
       :draggable="!!tree.rail && canPlace(item)"
       :data-note="item.id"
@@ -125,7 +129,7 @@ function onKey(event: KeyboardEvent) {
         <Ellipsis class="size-4" aria-hidden="true" />
       </span>
       <span
-        v-if="tree.rail && canEdit(item)"
+        v-if="tree.rail && canAddBelow(item)"
         class="hidden size-8 shrink-0 place-items-center rounded-md text-muted group-hover:grid hover:text-text"
         :title="$t('tree.add')"
         data-test="add"

@@ -1,8 +1,6 @@
 import { defineStore } from 'pinia'
-import type { Note } from '@/api/gen/note'
-import { locale, t } from '@/i18n'
-import { withRegion } from '@/i18n/region'
-import { today } from '@/lib/markdown/day'
+import type { NewNote, Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { useNoteCache } from '@/data/cache/cache'
@@ -12,6 +10,7 @@ import { useRefresh } from '@/data/cache/refresh'
 import { useEditing } from '@/data/saving/store'
 import { useSession } from '@/data/session/store'
 import { useBulk } from '../actions/bulk'
+import { useEditorFocus } from '../layout/focus'
 import { useExpanded } from './expanded'
 import { useOpening } from './opening'
 
@@ -27,6 +26,7 @@ export const useCreating = defineStore('creating', () => {
   const attempt = useAttempt()
   const bulk = useBulk()
   const open = useOpening()
+  const focus = useEditorFocus()
 
   async function show(note: Note): Promise<void> {
     cache.add(note)
@@ -34,10 +34,11 @@ export const useCreating = defineStore('creating', () => {
     await open(note.id)
   }
 
-  async function fromTemplate(template: string, parentId?: string): Promise<Note> {
-    const date = new Intl.DateTimeFormat(withRegion(locale.value), { dateStyle: 'long' }).format()
-    const fields = { date, day: today(), name: session.user?.name ?? '' }
-    const copies = await (await import('./fromTemplate')).copiesOf(notes, template, fields)
+  /** `adapt` changes the first of the new notes. */
+  async function fromTemplate(template: string, parentId?: string, adapt?: (top: NewNote) => NewNote): Promise<Note> {
+    const { copiesOf, fieldsOf } = await import('./fromTemplate')
+    const copies = await copiesOf(notes, template, fieldsOf(session.user!))
+    Object.assign(copies[0]!, adapt?.(copies[0]!))
     // A note can be restricted only once it exists, so such a tree is built in private and then moved.
     const moves = !!parentId && copies.some(({ restricted }) => restricted)
     const made: Note[] = []
@@ -45,6 +46,7 @@ export const useCreating = defineStore('creating', () => {
       made.push(await notes.create({ ...copy, parentId: copy.parentId ?? (moves ? undefined : parentId) }))
       if (restricted) await notes.restrict(copy.id, true)
     })
+    focus.unnamed = made[0]!.id
     if (made.length === 1) return made[0]!
     cache.tree.stale()
     refresh.stale(keys.lists)
@@ -69,5 +71,5 @@ export const useCreating = defineStore('creating', () => {
       notices.show(t('tree.duplicated'))
     })
 
-  return { below, linked, duplicate }
+  return { below, fromTemplate, linked, duplicate }
 })

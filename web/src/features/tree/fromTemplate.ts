@@ -1,6 +1,8 @@
 import type { NewNote, Note } from '@/api/gen/note'
 import { everyPage, type NotesApi } from '@/api/notes'
 import { randomUUID } from '@/api/random'
+import { formatDay, today } from '@/lib/markdown/day'
+import { mentionAddress, mentionLink } from '@/lib/markdown/links'
 import { Masked } from '@/lib/markdown/masked'
 import { replaceViews } from '@/lib/markdown/view'
 import { filledIn, type Fields } from './fill'
@@ -9,6 +11,14 @@ export interface Copy extends NewNote {
   id: string
   restricted: boolean
 }
+
+/** What a template is filled with for a person today. */
+export const fieldsOf = ({ id, name }: { id: string; name: string }): Fields => ({
+  day: today(),
+  inWords: (day) => formatDay(day, { dateStyle: 'long' }),
+  name,
+  person: mentionLink(name, mentionAddress({ id })),
+})
 
 /** The new notes for a template and for the notes below it that the person sees. Parents come before their children. */
 export async function copiesOf(api: Pick<NotesApi, 'read' | 'list'>, template: string, fields: Fields): Promise<Copy[]> {

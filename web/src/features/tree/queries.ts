@@ -52,6 +52,13 @@ export function usePath(note: () => Pick<NoteItem, 'id' | 'parentId'> | undefine
 
 export const canEdit = ({ role }: Pick<NoteItem, 'role'>) => role === 'owner' || role === 'editor'
 
+/** Nothing new belongs below a retired note. */
+export const canAddBelow = (note: Pick<NoteItem, 'role' | 'retirement'>) => canEdit(note) && !note.retirement
+
+/** A view offers no new rows below a locked note. */
+export const canAddRows = (note?: Pick<NoteItem, 'role' | 'retirement' | 'locked'>) =>
+  !!note && canAddBelow(note) && !note.locked
+
 /** An editor may also trash a note whose parent they do not see, but the app cannot tell that it has one. */
 export const canPlace = (note: Pick<NoteItem, 'role' | 'parentId' | 'restricted'>) =>
   note.role === 'owner' || (note.role === 'editor' && (!!note.parentId || note.restricted))

@@ -14,6 +14,8 @@ import { useNotices } from '@/ui/notices'
 import { isFlag, isSameName, textsOf, type Value } from '@/lib/properties/value'
 import type { View } from '@/lib/properties/view'
 import ValueView from '../properties/ValueView.vue'
+import StatusMark from '../trust/StatusMark.vue'
+import { useCardLink } from './address'
 import { cellOf, movedValue, shownProperties } from './rows'
 import { columnLabel, propertyLabel, titleOf } from './words'
 
@@ -29,6 +31,7 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ move: [to: string, after?: string | null] }>()
 const notices = useNotices()
+const cardLink = useCardLink()
 
 /** The heading of the column already shows its value. */
 function shownValue(name: string): Value | undefined {
@@ -52,12 +55,9 @@ const grip = 'touch-square flex size-8 shrink-0 items-center justify-center roun
 
 <template>
   <div class="flex items-start rounded-md border border-line bg-raised">
-    <RouterLink
-      :to="{ name: 'note', params: { id: row.id } }"
-      class="flex min-w-0 flex-1 flex-col gap-0.5 py-1.5 ps-2.5"
-      draggable="false"
-    >
+    <RouterLink :to="cardLink(row.id)" class="flex min-w-0 flex-1 flex-col gap-0.5 py-1.5 ps-2.5" draggable="false">
       <bdi class="touch flex items-center font-medium">{{ titleOf(row) }}</bdi>
+      <StatusMark :verification="row.verification" :is-retired="row.retired" />
       <span v-for="{ name, value } in fields" :key="name" class="text-s text-muted" :title="propertyLabel(view, name)">
         <template v-if="isFlag(value)">✓ {{ propertyLabel(view, name) }}</template>
         <template v-else>

@@ -3,8 +3,9 @@ import { X } from '@lucide/vue'
 import { computed, useId } from 'vue'
 import type { PropertyOffer } from '@/api/gen/note'
 import IconButton from '@/ui/IconButton.vue'
-import { dayOperators, type Filter } from '@/lib/properties/filter'
+import { dayOperators, type Filter, verification } from '@/lib/properties/filter'
 import { labelOf } from '@/lib/properties/value'
+import { verificationStates } from '../trust/state'
 
 const props = defineProps<{ choices: { name: string; label: string }[]; offers: PropertyOffer[] }>()
 const emit = defineEmits<{ remove: [] }>()
@@ -48,8 +49,17 @@ const value = computed({
         </option>
       </template>
     </select>
+    <select
+      v-if="filter.operator === 'equals' && property === verification"
+      v-model="value"
+      class="field max-md:flex-1"
+      :aria-label="$t('noteView.value')"
+      required
+    >
+      <option v-for="state in verificationStates" :key="state" :value="state">{{ $t(`trust.state.${state}`) }}</option>
+    </select>
     <input
-      v-if="filter.operator === 'equals' || filter.operator === 'contains'"
+      v-else-if="filter.operator === 'equals' || filter.operator === 'contains'"
       v-model="value"
       class="field max-md:flex-1"
       :aria-label="$t('noteView.value')"

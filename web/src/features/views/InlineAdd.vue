@@ -38,8 +38,9 @@ function enter(event: KeyboardEvent): void {
   void (name.value.trim() ? submit() : show(false))
 }
 
-function leave(): void {
-  if (!document.hasFocus()) return // the person is in another window for a moment
+async function leave(): Promise<void> {
+  await nextTick() // the editor may only have moved the view, and then gives the focus back
+  if (document.activeElement === field.value) return // also while the person is in another window
   isOpen.value = false
   void submit()
 }

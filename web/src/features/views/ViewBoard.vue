@@ -6,15 +6,16 @@ import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
 import { builtIn } from '@/lib/properties/filter'
-import { linkIn } from '@/lib/properties/value'
+import { linkIn, spelledAs } from '@/lib/properties/value'
 import type { Settings, View } from '@/lib/properties/view'
 import { offeredValues } from '../properties/offers'
 import ValueLabel from '../properties/ValueLabel.vue'
 import ValueText from '../properties/ValueText.vue'
 import BoardCard from './BoardCard.vue'
-import { useDrag } from './drag'
+import { type Card, useDrag } from './drag'
 import type { Editing } from './editing'
 import InlineAdd from './InlineAdd.vue'
+import NewRow from './NewRow.vue'
 import { cellOf, type Column, columnsOf, firstCards, movedValue, type Placement } from './rows'
 import { columnLabel, titleOf } from './words'
 
@@ -36,11 +37,6 @@ const emit = defineEmits<{
 const notices = useNotices()
 const board = useTemplateRef('board')
 
-interface Card {
-  row: Row
-  column: string
-}
-
 const property = computed(() => props.view.groupBy!.property)
 /** The columns before the last move, so that none vanishes with its last card. Other settings reset them. */
 const keptOrder = ref<string[]>()
@@ -52,7 +48,8 @@ const columns = computed(() => {
   const groupOrder = keptOrder.value ?? props.view.groupOrder
   return columnsOf({ ...props.view, groupOrder }, props.list, props.rows)
 })
-const canReorder = computed(() => props.canAdd && !props.view.sort.length)
+/** Only siblings have an order of their own. */
+const canReorder = computed(() => props.canAdd && !props.view.sort.length && !props.view.from?.deep)
 const values = computed(() => columns.value.map(({ value }) => value))
 
 function place({ id }: Row, to: string, after: string | null): void {
@@ -89,16 +86,11 @@ async function moveWithFocus(card: Card, to: string, after?: string | null): Pro
   board.value?.querySelector<HTMLElement>(grip)?.focus()
 }
 
-const { drag, press } = useDrag<Card>({
+const { drag, press, offsetOf } = useDrag({
   board,
   mayBegin: ({ row }) => !props.editing.refuses(row, property.value),
   drop: (card, { column, after }) => move(card, column, after),
 })
-
-function offsetOf(row: Row, column: string): string | undefined {
-  const { card, x, y } = drag.value ?? {}
-  return card?.row.id === row.id && card.column === column ? `${x}px ${y}px` : undefined
-}
 
 function landsAfter(column: string, id: string | null): boolean {
   const over = drag.value?.over
@@ -106,14 +98,15 @@ function landsAfter(column: string, id: string | null): boolean {
 }
 
 const canRename = (value: string) =>
-  props.apply && props.canAdd && value && !linkIn(value) && !builtIn.includes(property.value)
+  props.apply && props.canAdd && !props.view.from && value && !linkIn(value) && !builtIn.includes(property.value)
 
 function rename(value: string): void {
   keptOrder.value = undefined
   emit('rename', property.value, value)
 }
 
-function addColumn(value: string): boolean {
+function addColumn(typed: string): boolean {
+  const value = spelledAs(values.value, typed)
   const shared = [...props.view.groupOrder, ...offeredValues(props.sharedOffers, property.value)]
   props.apply?.({ groupOrder: [...new Set([...values.value.filter((one) => shared.includes(one)), value])] })
   return true
@@ -160,10 +153,10 @@ function addColumn(value: string): boolean {
         :shifts="shiftsAt(column, at)"
         :data-card="row.id"
         :class="{
-          'z-10 cursor-grabbing shadow-float': offsetOf(row, column.value),
+          'z-10 cursor-grabbing shadow-float': offsetOf({ row, column: column.value }),
           'nw-lands-after': landsAfter(column.value, row.id),
         }"
-        :style="{ translate: offsetOf(row, column.value) }"
+        :style="{ translate: offsetOf({ row, column: column.value }) }"
         @pointerdown="press($event, { row, column: column.value })"
         @move="(to, after) => moveWithFocus({ row, column: column.value }, to, after)"
       />
@@ -175,12 +168,12 @@ function addColumn(value: string): boolean {
       >
         {{ $t('common.more') }}
       </button>
-      <InlineAdd
+      <NewRow
         v-if="canAdd"
-        :text="$t('noteView.new')"
+        :view="view"
+        :editing="editing"
+        :column="column.value"
         :label="$t('noteView.newIn', { column: columnLabel(view, column.value) })"
-        :field-label="$t('noteView.newTitle')"
-        :add="(title) => editing.create(view, title, column.value)"
       />
     </div>
   </div>

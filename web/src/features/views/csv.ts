@@ -32,7 +32,7 @@ export function csvOf(view: View, rows: Row[], nameAt: (address: string) => stri
     return isTime(text) ? inReadersZone(text) : text
   }
   const shown = view.columns.length ? view.columns : namesIn(rows).sort()
-  const names = [...new Set([title, view.groupBy?.property ?? title, ...shown])]
+  const names = [...new Set([title, view.groupBy?.property ?? view.date ?? title, ...shown])]
   const lists = new Set(names.filter((name) => rows.some((row) => textsOf(cellOf(row, name)).length > 1)))
   function cell(row: Row, name: string): string {
     const texts = textsOf(cellOf(row, name)).map((text) => (name === title ? text : shownAs(text)))

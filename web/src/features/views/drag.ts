@@ -1,19 +1,26 @@
 import { onBeforeUnmount, type Ref, shallowRef } from 'vue'
+import type { Row } from '@/api/gen/note'
 
 /** Pixels that the pointer moves before a press becomes a drag. */
 const threshold = 6
 /** So near to its edge, in pixels, the board scrolls by a step in each frame. */
 const [edge, step] = [48, 8]
 
+/** A row in a column of a board, or on a day of a calendar. */
+export interface Card {
+  row: Row
+  column: string
+}
+
 /** Where a card would land. */
 export interface Target {
-  /** The `data-column` under the pointer. */
+  /** The `data-column` under the pointer. Only one with `data-day` ends where it is drawn. */
   column: string
   /** The last other `data-card` above the pointer. */
   after: string | null
 }
 
-export interface Drag<Card> {
+export interface Drag {
   card: Card
   /** How far the card has moved in the board, in pixels. */
   x: number
@@ -21,20 +28,22 @@ export interface Drag<Card> {
   over?: Target
 }
 
-export interface DragOptions<Card> {
+export interface DragOptions {
   board: Readonly<Ref<HTMLElement | null>>
   mayBegin(card: Card): boolean
   drop(card: Card, target: Target): void
 }
 
-export interface Dragging<Card> {
-  drag: Readonly<Ref<Drag<Card> | undefined>>
+export interface Dragging {
+  drag: Readonly<Ref<Drag | undefined>>
   press(event: PointerEvent, card: Card): void
+  /** The CSS `translate` of a card while it is dragged. */
+  offsetOf(card: Card): string | undefined
 }
 
 /** Drags a card by the mouse, or by a finger on its `data-grip`. Elsewhere, a finger scrolls. */
-export function useDrag<Card>({ board, mayBegin, drop }: DragOptions<Card>): Dragging<Card> {
-  const drag = shallowRef<Drag<Card>>()
+export function useDrag({ board, mayBegin, drop }: DragOptions): Dragging {
+  const drag = shallowRef<Drag>()
   let gesture = new AbortController()
   let frame = 0
 
@@ -86,14 +95,19 @@ export function useDrag<Card>({ board, mayBegin, drop }: DragOptions<Card>): Dra
     addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal })
   }
 
+  function offsetOf({ row, column }: Card): string | undefined {
+    const { card, x, y } = drag.value ?? {}
+    return card?.row.id === row.id && card.column === column ? `${x}px ${y}px` : undefined
+  }
+
   onBeforeUnmount(end)
-  return { drag, press }
+  return { drag, press, offsetOf }
 }
 
 function targetAt(board: HTMLElement, { clientX: x, clientY: y }: PointerEvent, dragged?: string): Target | undefined {
   const isUnder = (column: Element) => {
-    const { left, right } = column.getBoundingClientRect()
-    return left <= x && x <= right
+    const { left, right, top, bottom } = column.getBoundingClientRect()
+    return left <= x && x <= right && (!column.matches('[data-day]') || (top <= y && y <= bottom))
   }
   const isAbove = (card: HTMLElement) => {
     const { top, height } = card.getBoundingClientRect()

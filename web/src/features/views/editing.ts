@@ -1,10 +1,12 @@
-import type { PropertyOffer, Row } from '@/api/gen/note'
+import type { Note, PropertyOffer, Row } from '@/api/gen/note'
 import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
+import { findBlock } from '@/lib/markdown/frontMatter'
 import { builtIn, type Filter } from '@/lib/properties/filter'
-import { blockWith } from '@/lib/properties/set'
-import type { Value } from '@/lib/properties/value'
+import { propertiesIn } from '@/lib/properties/read'
+import { blockWith, setProperty } from '@/lib/properties/set'
+import { isSameName, textsOf, type Value } from '@/lib/properties/value'
 import type { View } from '@/lib/properties/view'
 import { useNoteCache } from '@/data/cache/cache'
 import { useRefresh } from '@/data/cache/refresh'
@@ -12,6 +14,7 @@ import { useLive } from '@/data/live/store'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { useProperties } from '../properties/store'
+import { useCreating } from '../tree/creating'
 import { currentViewer, passingValue } from './filters'
 import type { Placement } from './rows'
 import { titleOf } from './words'
@@ -24,11 +27,18 @@ export interface Editing {
   refuses(row: Row, property: string): boolean
   set(row: Row, name: string, value: Value, previous?: Value): void
   place(placement: Placement): Promise<boolean>
-  /** Adds a child that the view's filters let through, in a column of a board. Returns whether it was saved. */
+  /** Adds a child that the view's filters should let through, in a column or on a day. Returns whether it was saved. */
   create(view: View, title: string, column?: string): Promise<boolean>
+  /** The same from a template. */
+  copy(view: View, template: string, column?: string): Promise<boolean>
 }
 
-export function useRowEditing(parent: () => string | undefined, offers: () => PropertyOffer[]): Editing {
+export function useRowEditing(
+  parent: () => string | undefined,
+  offers: () => PropertyOffer[],
+  added: (note: Note, isCopy: boolean) => void,
+): Editing {
+  const creating = useCreating()
   const { notes } = useRuntime()
   const store = useProperties()
   const cache = useNoteCache()
@@ -40,6 +50,7 @@ export function useRowEditing(parent: () => string | undefined, offers: () => Pr
   function whyNot(row: Row, property: string): string | undefined {
     if (builtIn.includes(property)) return t('noteView.fixed')
     if (!row.canEdit) return t('noteView.readOnly', { title: titleOf(row) })
+    if (row.locked || row.retired) return t('noteView.locked', { title: titleOf(row) })
     return live.trouble === 'offline' ? t('noteView.offline') : undefined
   }
 
@@ -53,23 +64,43 @@ export function useRowEditing(parent: () => string | undefined, offers: () => Pr
   const asksForTag = ({ property, value, not }: Filter) =>
     property === 'tags' && !!value && !not && !offers().some(({ name }) => name === property)
 
-  function valuesFor({ filters, groupBy }: View, column = ''): [string, Value][] {
+  function valuesFor({ filters, groupBy, date }: View, column = ''): [string, Value][] {
     const wanted = filters.filter((filter) => !filter.not && !asksForTag(filter))
-    const texts = new Map(wanted.map((filter) => [filter.property, passingValue(filter, currentViewer())]))
-    if (groupBy) texts.set(groupBy.property, column)
+    const given = wanted.map((filter): [string, string] => [filter.property, passingValue(filter, currentViewer())])
+    const placing = groupBy?.property ?? date
+    if (placing) given.push([placing, column])
     const isList = (name: string) => offers().find((offer) => offer.name === name)?.list
-    const given = [...texts].filter(([name, text]) => text && !builtIn.includes(name))
-    return given.map(([name, text]) => [name, isList(name) ? [text] : text])
+    const values = new Map<string, Value>()
+    for (const [name, text] of given.filter(([name, text]) => text && !builtIn.includes(name))) {
+      values.set(name, isList(name) ? [...new Set([...textsOf(values.get(name)), text])] : text)
+    }
+    return [...values]
+  }
+
+  const tagsFor = ({ filters }: View) => filters.filter(asksForTag).map(({ value }) => value!.replace(/^#/, ''))
+
+  function show(note: Note, values: [string, Value][], isCopy: boolean): void {
+    for (const [name, value] of values) store.remember({ noteId: note.id, name, value, version: note.version })
+    cache.add(note)
+    refresh.stale(keys.rows)
+    added(note, isCopy)
   }
 
   const create: Editing['create'] = (view, title, column) =>
     attempt(async () => {
       const values = valuesFor(view, column)
-      const tags = view.filters.filter(asksForTag).map(({ value }) => value!.replace(/^#/, ''))
-      const note = await notes.create({ parentId: parent(), title, tags, body: blockWith(values).block })
-      for (const [name, value] of values) store.remember({ noteId: note.id, name, value, version: note.version })
-      cache.add(note)
-      refresh.stale(keys.rows)
+      const body = blockWith(values).block
+      show(await notes.create({ parentId: parent(), title, tags: tagsFor(view), body }), values, false)
+    })
+
+  const copy: Editing['copy'] = (view, template, column) =>
+    attempt(async () => {
+      const placing = view.groupBy?.property ?? view.date ?? ''
+      const note = await creating.fromTemplate(template, parent(), ({ body = '', tags = [] }) => ({
+        body: valuesFor(view, column).reduce((text, one) => withValue(text, one, one[0] === placing), body),
+        tags: [...new Set([...tags, ...tagsFor(view)])],
+      }))
+      show(note, [], true)
     })
 
   const set: Editing['set'] = ({ id }, name, value, previous) => void store.set({ noteId: id, name, value, previous })
@@ -80,5 +111,14 @@ export function useRowEditing(parent: () => string | undefined, offers: () => Pr
       cache.tree.stale()
     })
 
-  return { whyNot, refuses, set, place, create }
+  return { whyNot, refuses, set, place, create, copy }
+}
+
+/** A list gets more items. Another value that the text has already stays, unless `replaces` is set. */
+function withValue(text: string, [name, value]: [string, Value], replaces: boolean): string {
+  const own = propertiesIn(findBlock(text)).find((one) => isSameName(one.name, name))
+  const had = textsOf(own?.value)
+  const isList = Array.isArray(own?.value)
+  if (had.length && !isList && !replaces) return text
+  return setProperty(text, own?.name ?? name, isList ? [...new Set([...had, ...textsOf(value)])] : value) ?? text
 }

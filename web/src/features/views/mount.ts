@@ -1,23 +1,29 @@
 // Shows tables and boards in elements that Vue does not manage. Their code loads with the first one.
 import { type AppContext, createVNode, defineAsyncComponent, h, render } from 'vue'
 import { t } from '@/i18n'
-import { viewsIn } from '@/lib/markdown/view'
+import { twinsAt, type viewsIn } from '@/lib/markdown/view'
 
 /** The note that a view is in. A new note has no id yet. */
 export interface ViewOwner {
   id: string | undefined
   canEdit: boolean
+  /** Its Markdown. */
+  text(): string
 }
 
 export interface ViewProps {
   /** The YAML of the block. */
   source: string
+  /** How many blocks above it in the note have the same source. */
+  twins?: number
   owner(): ViewOwner
   /** Replaces the source. Without it, the settings cannot be changed. */
   change?(source: string): void
+  /** Changes the source of each view in the note. */
+  changeAll?(edit: (source: string) => string): void
 }
 
-const NoteView = defineAsyncComponent({
+export const NoteView = defineAsyncComponent({
   loader: () => import('./NoteView.vue'),
   errorComponent: () => h('p', { role: 'alert' }, t('error.title.load')),
 })
@@ -35,10 +41,18 @@ export function hideViews(content: Element): void {
     if (host.matches('.nw-view')) render(null, host)
 }
 
-export function showViews(content: ParentNode, owner: ViewProps['owner'], app: AppContext): void {
-  for (const { block, source } of viewsIn(content)) {
+/** `all` are the views of the whole text, of which `content` has some. */
+export function showViews(
+  content: ParentNode,
+  all: ReturnType<typeof viewsIn>,
+  owner: ViewProps['owner'],
+  app: AppContext,
+): void {
+  const settings = all.map(({ source }) => source)
+  for (const [at, { block, source }] of all.entries()) {
+    if (!content.contains(block)) continue
     const host = document.createElement('div')
-    showView(host, { source, owner }, app)
+    showView(host, { source, owner, twins: twinsAt(settings, at) }, app)
     block.replaceWith(host)
   }
 }

@@ -1,7 +1,9 @@
 // Tables and boards as Markdown, for paper and for files.
 import type { Row, RowList } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
 import { t } from '@/i18n'
-import { escaped, noteLink } from '@/lib/markdown/links'
+import { noteLink } from '@/lib/markdown/links'
+import { markdownOfText, markdownTable } from '@/lib/markdown/text'
 import { title } from '@/lib/properties/filter'
 import { markdownOf } from '@/lib/properties/read'
 import { readViews, type View } from '@/lib/properties/view'
@@ -11,33 +13,21 @@ import { columnLabel, propertyLabel, refusalText, titleOf } from './words'
 
 const maxPrinted = 1_000
 
-const line = (cells: string[]) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`
-const table = (head: string[], rows: string[][]) => [head, head.map(() => '---'), ...rows].map(line).join('\n')
-
-/** A board is a table with its columns. */
+/** A board is a table with its columns, and a calendar one with its dates. */
 export function markdownOfRows(view: View, list: RowList): string {
-  const names = shownProperties(view, namesIn(list.items))
+  const names = [...new Set([view.date ?? [], shownProperties(view, namesIn(list.items))].flat())]
   const cells = (row: Row) => [noteLink(row.id, titleOf(row)), ...names.map((name) => markdownOf(cellOf(row, name)))]
   const { items, count } = list
   const cut = items.length < count ? `\n\n${t('noteView.cut', { n: items.length, total: count })}` : ''
   if (!view.groupBy) {
-    return (
-      table(
-        [title, ...names].map((name) => escaped(propertyLabel(view, name))),
-        items.map(cells),
-      ) + cut
-    )
+    const head = [title, ...names].map((name) => markdownOfText(propertyLabel(view, name), 'line'))
+    return markdownTable([head, ...items.map(cells)]) + cut
   }
   const columns = columnsOf(view, list, items)
   const height = Math.max(0, ...columns.map(({ cards }) => cards.length))
   const card = (row?: Row) => (row ? cells(row).filter(Boolean).join('<br>') : '')
   const rows = Array.from({ length: height }, (_, at) => columns.map(({ cards }) => card(cards[at])))
-  return (
-    table(
-      columns.map(({ value }) => markdownOf(columnLabel(view, value))),
-      rows,
-    ) + cut
-  )
+  return markdownTable([columns.map(({ value }) => markdownOf(columnLabel(view, value))), ...rows]) + cut
 }
 
 /** Reads the first view of a block. */
@@ -45,5 +35,10 @@ export async function markdownOfView(source: string, noteId: string): Promise<st
   const view = readViews(source)[0]!
   if ('refused' in view) return markdownOf(refusalText(view))
   const flat = { ...view, groupBy: undefined }
-  return markdownOfRows(view, await readRows(useProperties().api, noteId, flat, { rows: maxPrinted, cards: [] }))
+  try {
+    return markdownOfRows(view, await readRows(useProperties().api, noteId, flat, { rows: maxPrinted, cards: [] }))
+  } catch (err) {
+    if (view.from && err instanceof ApiError && err.status === 404) return markdownOf(t('noteView.source.closed'))
+    throw err
+  }
 }

@@ -1,39 +1,44 @@
-import type { Row, RowList } from '@/api/gen/note'
+import type { PropertyOffer, Row, RowList } from '@/api/gen/note'
 import type { PropertiesApi } from '@/api/properties'
-import { today } from '@/lib/markdown/day'
-import { builtIn, created, title, updated } from '@/lib/properties/filter'
+import { addDays, today } from '@/lib/markdown/day'
+import { builtIn, created, title, updated, verification } from '@/lib/properties/filter'
 import { identityOf, spellingIn, textsOf, type Value, valueIn } from '@/lib/properties/value'
 import { maxFilters, type View } from '@/lib/properties/view'
 import { type ApiFilter, apiFilter, currentViewer } from './filters'
+import { stateOf } from '../trust/state'
 
 /** How many rows a table has at first, and how many cards a column. */
 export const [firstRows, firstCards] = [50, 20]
 /** As in the API. */
 export const maxPage = 100
+const maxInMonth = 500
 
 /** How many rows are wanted in a table, or in some columns of a board. */
 export interface Wanted {
   rows: number
   cards: [column: string, count: number][]
+  /** The first and the last day of a calendar. Without them, it is read like a table. */
+  days?: [string, string]
 }
 
+/** `owner` is the note that has the view. */
 export async function readRows(
   api: PropertiesApi,
-  parent: string,
+  owner: string,
   view: View,
   wanted: Wanted,
   signal?: AbortSignal,
 ): Promise<RowList> {
-  const sort = JSON.stringify(view.sort)
+  const parent = view.from?.id ?? owner
   const viewer = currentViewer()
-  const { timeZone } = viewer
+  const asked = { sort: JSON.stringify(view.sort), timeZone: viewer.timeZone, deep: view.from?.deep, noTemplates: true }
   const most = view.limit ?? Infinity
 
   async function first(count: number, filters: ApiFilter[]): Promise<RowList> {
     const items: Row[] = []
     for (let cursor: string | undefined; ;) {
       const limit = Math.min(maxPage, count - items.length)
-      const page = await api.rows(parent, { filter: JSON.stringify(filters), sort, timeZone, limit, cursor }, signal)
+      const page = await api.rows(parent, { ...asked, filter: JSON.stringify(filters), limit, cursor }, signal)
       items.push(...page.items)
       if (!page.nextCursor || items.length >= count) return { ...page, items, count: Math.min(page.count, most) }
       cursor = page.nextCursor
@@ -42,8 +47,14 @@ export async function readRows(
 
   const { groupBy } = view
   const filters = view.filters.map((filter) => apiFilter(filter, viewer))
+  if (view.date && wanted.days) {
+    const [property, [from, to]] = [view.date, wanted.days]
+    filters.push({ property, operator: 'after', value: addDays(from, -1) })
+    filters.push({ property, operator: 'before', value: addDays(to, 1) })
+    return first(Math.min(maxInMonth, most), filters)
+  }
   if (!groupBy || view.limit) return first(Math.min(groupBy ? maxPage * 10 : wanted.rows, most), filters)
-  const query = { filter: JSON.stringify(filters), sort, timeZone, groupBy: groupBy.property, limit: firstCards }
+  const query = { ...asked, filter: JSON.stringify(filters), groupBy: groupBy.property, limit: firstCards }
   const board = await api.rows(parent, query, signal)
   for (const [value, count] of wanted.cards) {
     const { property } = groupBy
@@ -58,6 +69,7 @@ export async function readRows(
 
 export function cellOf(row: Row, property: string): Value | undefined {
   if (property === title) return row.title
+  if (property === verification) return row.verification && stateOf(row.verification)
   if (property === created) return today(Date.parse(row.createdAt))
   return property === updated ? today(Date.parse(row.updatedAt)) : valueIn(row.properties, property)
 }
@@ -74,14 +86,22 @@ export function namesIn(rows: Row[]): string[] {
   return [...names]
 }
 
-/** The properties that are shown beside the title. A table without chosen ones has a few of those that exist. */
-export function shownProperties({ columns, groupBy }: View, existing: string[]): string[] {
-  const few = 8
-  if (columns.length || groupBy) return columns.filter((name) => name !== title)
-  return [...new Set(existing)]
-    .filter((name) => !builtIn.includes(name))
-    .sort()
-    .slice(0, few)
+/** The properties that are shown beside the title. A table without chosen ones has all that exist. */
+export function shownProperties({ columns, groupBy, date }: View, existing: string[]): string[] {
+  if (columns.length || groupBy || date) return columns.filter((name) => name !== title)
+  return [...new Set(existing)].filter((name) => !builtIn.includes(name)).sort()
+}
+
+/** The shown properties that may be written into the block unasked, because all its readers see them. */
+export function sharedProperties(view: View, sharedOffers: PropertyOffer[]): string[] {
+  const names = sharedOffers.map(({ name }) => name)
+  return shownProperties(view, names)
+}
+
+/** The properties of the rows, and those that the view names. */
+export function propertiesOf({ columns, sort, filters }: View, offers: PropertyOffer[]): string[] {
+  const used = [...columns, ...[...sort, ...filters].map(({ property }) => property)]
+  return [...new Set([...offers.map(({ name }) => name), ...used])].filter((name) => !builtIn.includes(name))
 }
 
 /** The property that a new board groups by. */

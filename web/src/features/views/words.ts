@@ -13,8 +13,14 @@ export const columnLabel = (view: View, value: string): string =>
   value ? labelOf(value) : t('noteView.noValue', { name: propertyLabel(view, view.groupBy!.property) })
 
 export function viewLabel(view: View | Refusal): string {
-  const isBoard = 'groupBy' in view && view.groupBy
-  return view.name || (isBoard ? t('noteView.board') : t('noteView.table'))
+  return view.name || t(`noteView.${'refused' in view ? 'table' : layoutOf(view)}`)
+}
+
+export const layouts = ['table', 'board', 'calendar'] as const
+
+export function layoutOf({ groupBy, date }: View): (typeof layouts)[number] {
+  if (groupBy) return 'board'
+  return date ? 'calendar' : 'table'
 }
 
 export const refusalText = ({ refused, detail = '' }: Refusal): string =>

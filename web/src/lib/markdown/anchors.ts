@@ -28,7 +28,8 @@ export function linkHeadings(page: ParentNode, source: string, label: string): v
 /** Goes to the heading or footnote that an address names, if there is one. */
 export function showPlace(page: ParentNode, hash: string): void {
   const name = nameIn(hash)
-  if (/^(?:fn|ref)-[\d-]+$/.test(name)) return reveal(page.querySelector(`.place-${name}`), 'center')
+  const footnote = /^(?:fn|ref)-[\d-]+$/.test(name) && page.querySelector(`.place-${name}`)
+  if (footnote) return reveal(footnote, 'center')
   const links = [...page.querySelectorAll<HTMLAnchorElement>('.anchor')]
   const named = (wanted: string) => links.find((link) => nameIn(link.hash) === wanted)
   const link = name && (named(name) ?? named(withoutEmojiMarks(name)))

@@ -15,6 +15,10 @@ export const today = (now: number = Date.now()): string => dayAt(now - new Date(
 
 export const addDays = (day: string, days: number): string => dayAt(Date.parse(day) + days * dayLength)
 
+export const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / dayLength
+
+export const sinceMonday = (day: string): number => (new Date(day).getUTCDay() + 6) % 7
+
 /** In a shorter month, it returns the last day. */
 export function addMonths(day: string, months: number): string {
   const date = new Date(day)

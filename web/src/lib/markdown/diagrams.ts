@@ -1,4 +1,5 @@
 import { t } from '@/i18n/reader'
+import { enlargeButton, viewPicture } from '../viewer/open'
 import type { Drawing } from './diagramWorker'
 import { markdown } from './render'
 
@@ -71,6 +72,11 @@ export function showDiagram(block: HTMLElement): boolean {
   const drawing = drawings.get(sourceOf(block))
   if (!drawing) return false
   block.parentElement!.classList.toggle('diagram', drawing instanceof HTMLImageElement)
-  block.before(drawing.cloneNode(true))
+  const copy = drawing.cloneNode(true)
+  block.before(copy)
+  if (!(copy instanceof HTMLImageElement)) return true
+  const picture = () => ({ name: copy.alt, address: copy.src })
+  copy.after(enlargeButton(t('viewer.enlargeDiagram'), picture))
+  copy.onclick = () => copy.closest('.cm-content') ?? viewPicture(picture()) // in the editor, a click shows the source
   return true
 }

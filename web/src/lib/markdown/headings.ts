@@ -27,17 +27,19 @@ function textOf(source: string): string {
 
 /**
  * The names by which links find headings, made as on GitHub: `[x](#what-is-new)`. The second heading
- * with the same words gets `-1`.
+ * with the same words gets `-1`, and the first one without letters is `-0`.
  */
 export function namesOf(headings: Pick<Heading, 'text'>[]): string[] {
-  const seen = new Map<string, number>()
+  const numbers = new Map([['', -1]])
+  const taken = new Set([''])
   const names = headings.map(({ text }) => {
-    const name = text.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{Nd}\p{Pc}\- ]/gu, '').replaceAll(' ', '-')
-    const earlier = seen.get(name) ?? 0
-    seen.set(name, earlier + 1)
-    return earlier ? `${name}-${earlier}` : name
+    const stem = text.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{Nd}\p{Pc}\- ]/gu, '').replaceAll(' ', '-')
+    let [name, number] = [stem, numbers.get(stem) ?? 0]
+    while (taken.has(name)) name = `${stem}-${++number}`
+    numbers.set(stem, number)
+    taken.add(name)
+    return name
   })
-  const taken = new Set(['', ...names])
   return names.map((name) => {
     const plain = withoutEmojiMarks(name)
     if (taken.has(plain)) return name

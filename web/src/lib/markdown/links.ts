@@ -1,8 +1,7 @@
-/** Markdown that shows this text as the words of a link. */
-export const escaped = (text: string): string => text.replace(/[\\`*_[\]<>~$]|=(?==)|&(?=#?\w+;)/g, '\\$&')
+import { markdownOfText } from './text'
 
 /** A Markdown link. Its text shows as it is given. */
-export const linkTo = (text: string, address: string): string => `[${escaped(text)}](${address})`
+export const linkTo = (text: string, address: string): string => `[${markdownOfText(text, 'link')}](${address})`
 
 /** Links to people, groups and notes contain ids, so they survive new names and titles. */
 export const mentionAddress = ({ id, group }: { id: string; group?: boolean }): string => `/${group ? 'groups' : 'people'}/${id}`

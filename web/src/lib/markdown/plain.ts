@@ -1,6 +1,7 @@
 import { pair, type Run, runAt } from './emphasis'
 import { formulaAt } from './formulas'
 import { findBounded } from './frontMatter'
+import { markdownOfText } from './text'
 import { replaceViews } from './view'
 
 /** In characters. The rest of a text is left out, because the patterns here take quadratic time. */
@@ -56,15 +57,16 @@ const tag = /(?<!\\)<\/?(?:br|details|summary|img)(?:\s[^<>]*)?(?:\/?>|$)/gi
 
 /** A piece of Markdown as one line of plain text, for lists. */
 export function oneLine(text: string, isCut = looksCut(text)): string {
-  const escaped = (code: string) => code.replace(/[!-/:-@[-`{-~]/g, '\\$&')
   const blocks = replaceViews(text.slice(0, maxLength), () => '')
-    .replace(/^ {0,3}(```+|~~~+)[^`\n]*$([^]*?)(?:^ {0,3}\1|(?![^]))/gm, (_, _fence, code: string) => escaped(code))
+    .replace(/^ {0,3}(```+|~~~+)[^`\n]*$([^]*?)(?:^ {0,3}\1|(?![^]))/gm, (_, _fence, code: string) =>
+      markdownOfText(code),
+    )
     .replace(/^[ \t]*(?:>[ \t]*)+(?:\[![\w-]+\][+-]?)?/gm, '')
-    .replace(/^(…?)[ \t]*[|:-][ \t|:-]*$/gm, '$1') // the line below a table's header; a horizontal rule
+    .replace(/^(?=.*-)(…?)[ \t]*[|:-][ \t|:-]*$/gm, '$1') // the line below a table's header; a horizontal rule
     .replace(/^(?:=+|\*{3,})[ \t]*$/gm, '') // ... and below a heading
     .replace(/^(?:…|[ \t]*\|).*$/gm, (row) => row.replace(/(?<!\\)\|/g, '\f')) // after …, a row may lack its start
     .replace(/^[ \t]*(?:#{1,6}|[-*+]|\d+[.)])(?:[ \t]+|$)(?:\[[ xX/-]\](?:[ \t]+|$))?/gm, '\n')
-    .split(/(`[^`\n]+`)/) // code stays as it is
+    .split(/(`[^`\n]+`|<https?:[^\s<>]+>)/) // code and addresses stay as they are
     .map((part, i) => (i % 2 ? part : withoutDrawn(part)))
     .join('')
     .split(/\n\s*\n|\f/) // no pair reaches from one block or cell into the next

@@ -124,7 +124,7 @@ function image(md: MarkdownIt, token: Token, name: string): string {
 }
 
 /** In place of `URL.canParse`, which iOS has only from 17. */
-function isAddress(text: string): boolean {
+export function isAddress(text: string): boolean {
   try {
     return !!new URL(text)
   } catch {

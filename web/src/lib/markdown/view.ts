@@ -34,6 +34,25 @@ export function findViews(text: string): Place[] {
 /** Whether a text has a view that both Write and Read draw. */
 export const hasView = (text: string): boolean => findViews(text).some(({ isNested }) => !isNested)
 
+/** Whether such a view has the children of its own note. */
+export const showsChildren = (text: string): boolean =>
+  findViews(text).some(({ from, to, isNested }) => !isNested && text.slice(from, to).includes('this.file.folder'))
+
+/** The settings of each view, without the signs of a list or a quote around it. */
+export const settingsIn = (text: string): string[] =>
+  findViews(text).map(({ from, to }) => {
+    const [fence = '', ...lines] = text.slice(from, to).split('\n')
+    const indent = fence.search(/[`~]/)
+    return lines
+      .slice(0, -1)
+      .map((line) => line.slice(indent))
+      .join('\n')
+      .trimEnd()
+  })
+
+/** How many blocks above the one at a place have the same settings. */
+export const twinsAt = (all: string[], at: number): number => all.slice(0, at).filter((one) => one === all[at]).length
+
 /** Replaces each view, with its fences. */
 export function replaceViews(text: string, replace: (view: string) => string): string {
   let [result, done] = ['', 0]

@@ -93,6 +93,7 @@ describe('links', () => {
     ['<a href="https://x.example/a b)">a]</a>', '[a\\]](<https://x.example/a%20b)>)'],
     ['<a href="https://x.example" title="More">a</a>', '[a](https://x.example)'],
     ['<a href="https://x.example"><h3>a</h3><p>b</p></a>', '### [a](https://x.example)\n\n[b](https://x.example)'],
+    ['<a href="ftp://x.example/a">b</a> <a href="slack://c">slack://c</a>', 'b (ftp://x.example/a) slack://c'],
     ['a <a href="javascript:alert(1)">b</a> <a href="https://x.example"></a>c', 'a b c'],
     ['<h2>a<a href="https://x.example/#a">¶</a></h2>', '## a'],
   ])('%s', (html, want) => {

@@ -58,6 +58,3 @@ export function markdownOfCell(html: string): string {
   page.body.append(table)
   return markdownIn(page).split('\n').at(-1)!.slice('|'.length, -'| |'.length).trim()
 }
-
-/** Converts text that is not Markdown to Markdown that reads the same. */
-export const markdownOfText = (text: string): string => escapeMarks(literal(text))

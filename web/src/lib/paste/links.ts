@@ -21,12 +21,17 @@ export function addLinks(service: TurndownService): void {
   service.addRule('image', { filter: 'img', replacement: (_, node) => pictured(node as HTMLImageElement) })
 }
 
-/** A link. An address that the reader links by itself stays as it is. */
+/** An address such as `ftp://…` or `slack://…`. The others here mean nothing outside their page. */
+const ofOtherProgram = /^(?!javascript:|vbscript:|data:|blob:|about:)[a-z][a-z\d+.-]*:/i
+
+/** A link. An address that the reader links by itself stays as it is, and one that cannot be a link stays as text. */
 function linked(content: string, node: HTMLAnchorElement): string {
   const address = node.getAttribute('href')?.trim() ?? ''
   const text = node.textContent!.trim()
   if (!text && !content.trim()) return ''
-  if (!address || !markdown.validateLink(address)) return content
+  if (!markdown.validateLink(address)) {
+    return ofOtherProgram.test(address) && address !== text ? `${content} (${literal(address)})` : content
+  }
   if (sameAddress(text, address)) return isFound(text, node) ? text : `<${text}>`
   return `[${balanced(content)}](${destination(address)})`
 }

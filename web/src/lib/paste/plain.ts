@@ -14,23 +14,32 @@ const signsOfMarkdown = [
   /^---\n?$/,
   /\]\(<?(?:https?:|mailto:|[/#])/,
   /(?<![^\s(])(\*\*|~~)[\p{L}\d](?:[^*~\n]*[^\s*~])?\1(?![\p{L}\d])/u,
-  /^https?:\/\/\S+$/,
 ]
 
-/** A text that clearly is Markdown, or else undefined. Signs inside words stay text, as in `2*3*4`. */
+/**
+ * A text that clearly is Markdown, or else undefined. As in typing, backslashes stay text, and so do signs inside
+ * words, as in `2*3*4`.
+ */
 export function asClearMarkdown(text: string): string | undefined {
   if (text.startsWith('#!') || !signsOfMarkdown.some((sign) => sign.test(text))) return undefined
-  const literal = new Set<number>()
+  /** What is inserted, by position. */
+  const added = new Map<number, string>()
+  const escape = (from: number, to: number) => added.set(from, '\\').set(to - 1, '\\')
   noteLanguage.language.parser.parse(text).iterate({
     enter({ name, node, from, to }) {
+      if (text[from] === '\\' && name === 'Escape') escape(from, to)
+      if (text[from] === '\\' && name === 'HardBreak') escape(from, from + 1)
+      // A reader leaves a final underscore out of an address.
+      const rest = name === 'URL' && node.matchContext(['Paragraph']) && /^_+(?!\S)/.exec(text.slice(to, to + 9))
+      if (rest) added.set(from, '<').set(to + rest[0].length, '>')
       if (!name.endsWith('Emphasis')) return
       const before = name === 'Emphasis' ? /[\p{LC}\d/]/u : /[\d/]/
       const isFileName = text[from] === '_' && /^(?:\.\w|\()/.test(text.slice(to, to + 2))
       if (!before.test(text.charAt(from - 1)) && !isFileName) return
-      for (const mark of node.getChildren('EmphasisMark')) literal.add(mark.from).add(mark.to - 1)
+      for (const mark of node.getChildren('EmphasisMark')) escape(mark.from, mark.to)
     },
   })
-  return text.replace(/[*_]/g, (sign, at: number) => (literal.has(at) ? `\\${sign}` : sign))
+  return text.replace(/(?:)/g, (_, at: number) => added.get(at) ?? '')
 }
 
 /** The cells of a spreadsheet: lines with the same number of tabs. A cell of several lines is in quotes. */

@@ -1,23 +1,15 @@
 // Reads numbers as amount.go of the note service does.
+import { isCurrency, type Unit, unitOf } from './unit'
 
-/** A number, perhaps with a currency or a percent sign. */
+/** A number of some unit, which may be empty. */
 export interface Amount {
+  unit: string
   /** Its values with either decimal separator. They differ if it is ambiguous, as 1,200 is. */
   withPoint: number
   withComma: number
   /** 1 if it can only have a decimal comma, and -1 if it can only have a decimal point. */
   vote: number
 }
-
-const namedUnits = ['', '%', 'kr', 'kr.', 'Fr', 'Fr.', 'zł', 'Kč', 'Ft', 'Rp', '円', '元']
-
-const measure = /^(?:°[CF]|[kcm]?[gml][²³]?|h|min|s|[kMGT]B|kWh?)$/
-
-const isUnit = (text: string) =>
-  namedUnits.includes(text) ||
-  measure.test(text) ||
-  /^\p{Lu}*\p{Sc}$/u.test(text) ||
-  (/^[A-Z]{3}$/.test(text) && Intl.supportedValuesOf('currency').includes(text))
 
 export function parseAmount(text: string): Amount | undefined {
   const parts = partsOf(text)
@@ -26,18 +18,18 @@ export function parseAmount(text: string): Amount | undefined {
   const either = point ?? comma
   if (either === undefined) return undefined
   const vote = Number(point === undefined) - Number(comma === undefined)
-  return { withPoint: parts.sign * either, withComma: parts.sign * (comma ?? either), vote }
+  return { unit: parts.unit, withPoint: parts.factor * either, withComma: parts.factor * (comma ?? either), vote }
 }
 
-function partsOf(text: string): { sign: number; digits: string } | undefined {
+function partsOf(text: string): (Unit & { digits: string }) | undefined {
   const found = /^(\D*)(\d(?:[\d \u00a0\u202f.,'’]*\d)?)(\D*?)\.*$/.exec(text)
   if (!found) return undefined
   let [before, digits, after] = found.slice(1) as [string, string, string]
-  if (before.endsWith('.') && !isUnit(before)) [before, digits] = [before.slice(0, -1), `.${digits}`]
+  if (before.endsWith('.') && !isCurrency(before)) [before, digits] = [before.slice(0, -1), `.${digits}`]
   // Accountants write a negative amount in parentheses.
   if (before.includes('(') && after.includes(')')) [before, after] = [before.replace('(', '-'), after.replace(')', '')]
-  if (!isUnit(before.replace(/^[\s+−-]+|[\s+−-]+$/g, '')) || !isUnit(after.trim())) return undefined
-  return { sign: /[-−]/.test(before) ? -1 : 1, digits }
+  const unit = unitOf(before.replace(/^[\s+−-]+|[\s+−-]+$/g, ''), after.trim())
+  return unit && { ...unit, factor: /[-−]/.test(before) ? -unit.factor : unit.factor, digits }
 }
 
 /** Spaces and apostrophes separate thousands, too. In India, groups have two digits: 1,20,000. */

@@ -14,10 +14,36 @@ export interface Filter {
 
 /** What every note has. The API takes these names, too. */
 export const [title, created, updated] = ['file.name', 'file.ctime', 'file.mtime']
-export const builtIn: readonly string[] = [title, created, updated]
+/** Our own addition to those of Obsidian. */
+export const verification = 'file.verification'
+export const builtIn: readonly string[] = [title, created, updated, verification]
 
 /** The filter for the children of the note. */
 export const scope = 'file.inFolder(this.file.folder)'
+
+/** Another note whose children are the rows, or any note with all notes below it. */
+export interface Source {
+  id: string
+  deep: boolean
+}
+
+/** It names the note as values do, but without a title, because all readers of the block get its text. */
+export function scopeOf(from: Source | undefined): string {
+  if (!from) return scope
+  return from.deep ? `file.inFolder("[](/n/${from.id})")` : `file.folder == "[](/n/${from.id})"`
+}
+
+const noteAsFolder = String.raw`["']\[\]\(([^()]+)\)["']`
+const otherScope = new RegExp(String.raw`^file\.(?:inFolder\(${noteAsFolder}\)|folder==${noteAsFolder})$`)
+/** For a source that was not imported with its view. */
+const noNote = '00000000-0000-0000-0000-000000000000'
+
+/** The source that one of `conditionsIn` names. */
+export function sourceIn(one: unknown): Source | undefined {
+  const [, below, parent] = (typeof one === 'string' && otherScope.exec(one.replace(/\s/g, ''))) || []
+  const address = below ?? parent
+  return address ? { id: /^\/n\/([0-9a-f-]{36})$/.exec(address)?.[1] ?? noNote, deep: !!below } : undefined
+}
 
 /** A part of a view that Noteworks does not have. The message is that part. */
 export class Unknown extends Error {}
@@ -35,7 +61,7 @@ export const idOf = (property: string): string =>
 const word = String.raw`[\p{L}_][\p{L}\p{N}_]*`
 const text = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'`
 const literal = String.raw`${text}|-?\d+(?:\.\d+)?|true|false|me\(\)|today\(\)`
-const subject = String.raw`(file\.(?:(?:base)?name|[cm]time)|(?:note\.)?${word})|note\[(${text})\]`
+const subject = String.raw`(file\.(?:(?:base)?name|[cm]time|verification)|(?:note\.)?${word})|note\[(${text})\]`
 const test = String.raw`\s*([=!]=|[<>]=?)\s*(${literal})|\.contains\(\s*(${literal})\s*\)|\.isEmpty\(\)`
 const condition = new RegExp(String.raw`^(!?)\s*(?:${subject})(?:${test})$`, 'u')
 const reserved = /^(?:file|formula|this|note|true|false|null)$/
@@ -74,7 +100,8 @@ export function conditionsIn(filters: unknown): unknown[] {
   return Array.isArray(or) && or.length === 1 ? conditionsIn(or[0]) : [filters]
 }
 
-export const isScope = (one: unknown): boolean => typeof one === 'string' && one.replace(/\s/g, '') === scope
+export const isScope = (one: unknown): boolean =>
+  (typeof one === 'string' && one.replace(/\s/g, '') === scope) || !!sourceIn(one)
 
 /** Reads one of `conditionsIn`. Throws `Unknown`. */
 export function readFilter(one: unknown): Filter {

@@ -1,8 +1,8 @@
 // Reads the values of a block. Each is text, so `no`, `007` and `1.10` stay as they are.
 import { isMap, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
 import { formatDay, formatTime, isDay } from '../markdown/day'
-import { escaped } from '../markdown/links'
 import { type Block, type Entry, findBlock, maxSize } from '../markdown/frontMatter'
+import { markdownOfText } from '../markdown/text'
 import { isTime, linkIn, textsOf, type Value, webLinkIn } from './value'
 
 export const isTooLarge = (block: string): boolean => new TextEncoder().encode(block).length > maxSize
@@ -48,7 +48,7 @@ export function markdownOf(value: Value | undefined): string {
   function written(text: string): string {
     if (linkIn(text) || (text.startsWith('[') && webLinkIn(text))) return text
     if (isDay(text)) return formatDay(text)
-    return escaped(isTime(text) ? formatTime(text) : text)
+    return markdownOfText(isTime(text) ? formatTime(text) : text, 'line')
   }
   return textsOf(value)
     .map((text) => written(text.replace(/\s+/g, ' ')))
@@ -58,6 +58,7 @@ export function markdownOf(value: Value | undefined): string {
 /** Replaces the block of a note by a Markdown list, for paper and for the history. */
 export function withPropertyList(text: string): string {
   const block = findBlock(text)
-  const item = ({ name, value, source }: Property) => `+ **${escaped(name)}**: ${markdownOf(value ?? source)}\n`
+  const item = ({ name, value, source }: Property) =>
+    `+ **${markdownOfText(name, 'link')}**: ${markdownOf(value ?? source)}\n`
   return block.text ? `${propertiesIn(block).map(item).join('')}\n${text.slice(block.text.length)}` : text
 }

@@ -62,8 +62,7 @@ export function blockWith<T extends readonly [string, Value, ...unknown[]]>(all:
 }
 
 function added({ text }: Block, name: string, value: Value): string {
-  const key = scalar(name, false).replace(/^-.*/, '"$&"') // 0.6.0 does not take a negative number for a key
-  const lines = `${key}:${written(value, false, [])}`
+  const lines = `${scalar(name, false)}:${written(value, false, [])}`
   const end = text.lastIndexOf(fence)
   return text ? text.slice(0, end) + lines + text.slice(end) : `${fence}\n${lines}${fence}\n`
 }

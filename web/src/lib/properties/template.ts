@@ -18,4 +18,7 @@ export function newBoard(name: string, property: string, values: string[]): stri
   return withScope(['  - type: kanban', `    name: ${name}`, ...groupBy, ...listed('groupOrder', values)])
 }
 
+export const newCalendar = (name: string, property: string): string =>
+  withScope(['  - type: calendar', `    name: ${name}`, `    date: ${property}`])
+
 export const fencedView = (source: string): string => `\`\`\`${viewLanguage}\n${source}\n\`\`\``

@@ -56,3 +56,7 @@ export function valueIn(values: Record<string, Value>, name: string): Value | un
   const spelled = spellingIn(values, name)
   return Object.hasOwn(values, spelled) ? values[spelled] : undefined
 }
+
+/** The spelling that others have for a text, so that `doing` makes no second column beside `Doing`. */
+export const spelledAs = (known: string[], text: string): string =>
+  known.includes(text) ? text : (known.find((other) => isSameName(other, text)) ?? text)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Filter, readFilter, scope, writeFilter } from './filter'
+import { type Filter, readFilter, scope, scopeOf, writeFilter } from './filter'
 import { renameInViews } from './rename'
 import { newBoard, newTable } from './template'
 import { changeView, readViews } from './view'
@@ -40,6 +40,7 @@ it.each([
 it.each<Filter>([
   { property: 'a "b"', operator: 'equals', value: 'x\n"y" \\', not: true },
   { property: 'file', operator: 'contains', value: '007', not: true },
+  { property: 'file.verification', operator: 'equals', value: 'overdue', not: false },
   { property: 'Größe', operator: 'equals', value: '007', not: false },
 ])('reads the filter that it has written for $property', (filter) => {
   expect(readFilter(writeFilter(filter))).toEqual(filter)
@@ -57,6 +58,22 @@ it('changes the filters of one view alone', () => {
   const source = `filters:\n  and: [${scope}, a == 1]\nviews:\n  - type: table\n  - type: table`
   const changed = readViews(changeView(source, 0, { filters: [] }))
   expect(changed).toMatchObject([{ filters: [] }, { filters: [{ property: 'a' }] }])
+})
+
+const from = { id: crypto.randomUUID(), deep: true }
+
+it('gives one view another source and another layout, and takes them back', () => {
+  const source = `${newTable('A')}\n  - type: table\n    filters:\n      and:\n        - a == 1`
+  const changed = changeView(source, 1, { from, date: 'Due' })
+  expect(readViews(changed)).toMatchObject([{ from: undefined }, { from, date: 'Due', filters: [{ property: 'a' }] }])
+  expect(readViews(changeView(changed, 1, { from: undefined, date: undefined }))).toEqual(readViews(source))
+})
+
+it('refuses a view with two sources', () => expect(filtered(scopeOf(from))).toMatchObject({ refused: 'unknown' }))
+
+it('renames nothing in a view of another source', () => {
+  const source = changeView(newBoard('B', 'Status', ['Doing']), 0, { from: { ...from, deep: false } })
+  expect(renameInViews(source, { property: 'Status', to: 'Step' })).toBe(source)
 })
 
 it('lets all views of a block follow a renamed value and property', () => {

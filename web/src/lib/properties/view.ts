@@ -1,6 +1,18 @@
-// Reads and changes the settings of tables and boards, in the syntax of Obsidian's Bases.
+// Reads and changes the settings of tables, boards and calendars, in the syntax of Obsidian's Bases.
 import { type Document, parseDocument } from 'yaml'
-import { conditionsIn, type Filter, idOf, isScope, propertyOf, readFilter, scope, Unknown, writeFilter } from './filter'
+import {
+  conditionsIn,
+  type Filter,
+  idOf,
+  isScope,
+  propertyOf,
+  readFilter,
+  scopeOf,
+  type Source,
+  sourceIn,
+  Unknown,
+  writeFilter,
+} from './filter'
 import { isTooLarge } from './read'
 
 /** As in the API. */
@@ -11,9 +23,16 @@ export interface Sort {
   descending?: boolean
 }
 
+/** A calendar needs two more for its month. */
+export const maxCalendarFilters = maxFilters - 2
+
 export interface Settings {
-  /** Missing for a table. */
+  /** Missing for the children of the view's own note. */
+  from?: Source
+  /** Only a board has it. */
   groupBy?: Sort
+  /** Only a calendar has it: the property with the days. */
+  date?: string
   /** The first columns of a board. They show also without cards. */
   groupOrder: string[]
   /** The properties that are shown. Empty for a table that shows all. */
@@ -71,6 +90,7 @@ export function readViews(source: string): (View | Refusal)[] {
       const filters = conditions.filter((one) => !isScope(one)).map(readFilter)
       return {
         ...settingsOf(own, filters),
+        from: sourceOf(conditions),
         name,
         limit: Number(own.limit) || undefined,
         labels: labelsOf(base),
@@ -83,14 +103,26 @@ export function readViews(source: string): (View | Refusal)[] {
   })
 }
 
+/** A view has one source. */
+function sourceOf(conditions: unknown[]): Source | undefined {
+  const [first, ...others] = conditions.filter(isScope).map(sourceIn)
+  const second = others.map(scopeOf).find((other) => other !== scopeOf(first))
+  if (second) throw new Unknown(second)
+  return first
+}
+
 function settingsOf(own: Fields, filters: Filter[]): Settings {
   const sort = listOf(own.sort).map(sortOf)
-  if (own.type !== 'table' && own.type !== 'kanban') throw new Unknown(`type: ${textOf(own.type)}`)
-  if (filters.length > maxFilters) throw new Unknown(writeFilter(filters[maxFilters]!))
+  if (!['table', 'kanban', 'calendar'].includes(textOf(own.type))) throw new Unknown(`type: ${textOf(own.type)}`)
+  const date = own.type === 'calendar' ? propertyOf(textOf(own.date)) : undefined
+  if (own.type === 'calendar' && !date) throw new Unknown('type: calendar')
+  const tooMany = filters[date ? maxCalendarFilters : maxFilters]
+  if (tooMany) throw new Unknown(writeFilter(tooMany))
   // A table with groups has the same rows, in this order.
   if (own.type === 'table' && own.groupBy) sort.unshift(sortOf(own.groupBy))
   return {
     groupBy: own.type === 'kanban' ? sortOf(own.groupBy) : undefined,
+    date,
     groupOrder: listOf(own.groupOrder).map(textOf),
     columns: [...new Set(listOf(own.order).flatMap((id) => propertyOf(textOf(id)) ?? []))],
     sort: sort.slice(0, maxSorts),
@@ -130,8 +162,9 @@ export function changeView(source: string, index: number, change: Partial<Settin
     if (value && !(Array.isArray(value) && !value.length)) document.setIn(['views', index, key], value)
     else document.deleteIn(['views', index, key])
   }
-  if ('groupBy' in change) {
-    put('type', change.groupBy ? 'kanban' : 'table')
+  if ('groupBy' in change || 'date' in change) {
+    put('type', change.groupBy ? 'kanban' : change.date ? 'calendar' : 'table')
+    put('date', change.date && idOf(change.date))
     put('groupBy', change.groupBy && writtenSort(change.groupBy))
   }
   if (change.groupOrder) put('groupOrder', change.groupOrder)
@@ -142,21 +175,27 @@ export function changeView(source: string, index: number, change: Partial<Settin
     if (isTable && document.hasIn(['views', index, 'groupBy'])) put('groupBy', sort.shift()) // as in settingsOf
     put('sort', sort)
   }
-  if (change.filters) {
-    moveFiltersToViews(document)
-    put('filters', change.filters.length && { and: change.filters.map(writeFilter) })
-  }
+  if (change.filters || 'from' in change) changeConditions(document, index, change)
   return document.toString({ lineWidth: 0 }).trimEnd()
 }
 
-/** Leaves only the scope for all views, so that one view's filters can change alone. */
-function moveFiltersToViews(document: Document): void {
+/** Only a source that all views have stays at the top, so that one view's conditions can change alone. */
+function changeConditions(document: Document, index: number, change: Partial<Settings>): void {
   const base = fieldsOf(document.toJS())
-  const shared = conditionsIn(base.filters).filter((one) => !isScope(one))
-  document.set('filters', { and: [scope] })
-  if (!shared.length) return
-  for (const [index, own] of listOf(base.views).entries()) {
-    const and = structuredClone([...shared, ...conditionsIn(fieldsOf(own).filters)])
-    document.setIn(['views', index, 'filters'], { and })
+  const views = listOf(base.views).map((view, at) => {
+    const own = conditionsIn(fieldsOf(view).filters)
+    const all = [...conditionsIn(base.filters), ...own]
+    const scopes = at === index && 'from' in change ? [scopeOf(change.from)] : [...new Set(all.filter(isScope))]
+    const filters =
+      at === index && change.filters ? change.filters.map(writeFilter) : all.filter((one) => !isScope(one))
+    return { own, scopes, filters }
+  })
+  const isShared = new Set(views.map(({ scopes }) => String(scopes))).size === 1
+  if (isShared) document.set('filters', { and: views[0]!.scopes })
+  else document.delete('filters')
+  for (const [at, { own, scopes, filters }] of views.entries()) {
+    const and = structuredClone(isShared ? filters : [...scopes, ...filters])
+    if (!and.length) document.deleteIn(['views', at, 'filters'])
+    else if (JSON.stringify(and) !== JSON.stringify(own)) document.setIn(['views', at, 'filters'], { and })
   }
 }

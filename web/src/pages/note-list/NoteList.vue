@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Archive, FileText, Pin, Tag, Trash2, Users } from '@lucide/vue'
+import { EyeOff, FileText, Pin, Tag, Trash2, Users } from '@lucide/vue'
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { ApiError } from '@/api/problem'
@@ -32,7 +32,7 @@ const list = useTemplateRef('list')
 const error = computed(() => (query.error.value instanceof ApiError ? query.error.value : undefined))
 const isEmpty = computed(() => query.isSuccess.value && shown.value.length === 0 && !query.hasNextPage.value)
 const emptyKind = computed(() => (currentList.filter.tag ? 'tag' : currentList.filter.view))
-const icons = { all: FileText, mine: FileText, pinned: Pin, shared: Users, archived: Archive, trash: Trash2, tag: Tag }
+const icons = { all: FileText, mine: FileText, pinned: Pin, shared: Users, archived: EyeOff, trash: Trash2, tag: Tag }
 
 function move(event: KeyboardEvent) {
   const step = { ArrowDown: 1, ArrowUp: -1, Home: -Infinity, End: Infinity }[event.key]

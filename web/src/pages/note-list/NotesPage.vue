@@ -6,6 +6,7 @@ import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNewNote } from '@/features/actions/newNote'
 import InboxLink from '@/features/inbox/InboxLink.vue'
+import { boardOf } from '@/features/layout/board'
 import { useShell } from '@/features/layout/panels'
 import { useSession } from '@/data/session/store'
 import { useCurrentList } from '@/data/cache/currentList'
@@ -13,7 +14,9 @@ import NotePage from '../note-page/NotePage.vue'
 import { useListBeside } from './beside'
 import NoteList from './NoteList.vue'
 
+const BoardBeside = defineAsyncComponent(() => import('./BoardBeside.vue'))
 const FirstSteps = defineAsyncComponent(() => import('./FirstSteps.vue'))
+const DeviceStatus = defineAsyncComponent(() => import('@/features/device/DeviceStatus.vue'))
 const TagDialog = defineAsyncComponent(() => import('@/features/tags/TagDialog.vue'))
 
 const route = useRoute()
@@ -31,7 +34,8 @@ const renaming = ref(false)
 watch(() => currentList.filter, () => (selected.value = undefined))
 
 const id = computed(() => (typeof route.params.id === 'string' ? route.params.id : ''))
-const showList = computed(() => !id.value || (!phone.value && shell.listBeside))
+const board = computed(() => (phone.value || !shell.boardWidth ? undefined : boardOf(route)))
+const showList = computed(() => !id.value || (!phone.value && shell.listBeside && !board.value))
 const showNote = computed(() => !phone.value || !!id.value)
 </script>
 
@@ -67,8 +71,10 @@ const showNote = computed(() => !phone.value || !!id.value)
       </header>
       <NoteList v-model:selected="selected" :current-id="id" />
       <FirstSteps v-if="session.user?.role === 'owner' && currentList.filter.view === 'all' && !currentList.filter.tag" />
+      <DeviceStatus v-if="currentList.filter.view === 'pinned'" class="shrink-0 border-t border-line px-4 py-3" />
       <TagDialog v-if="renaming" :rename="currentList.filter.tag" @close="renaming = false" />
     </div>
+    <BoardBeside v-if="board" :id="board" :key="board" :style="{ width: `${shell.boardWidth}px` }" />
     <NotePage v-if="showNote" :id="id" :trashed="route.name === 'trash'" />
   </div>
 </template>

@@ -1,14 +1,17 @@
 <script setup lang="ts">
 import {
-  Archive,
-  ArchiveRestore,
+  ArchiveX,
+  BadgeCheck,
   Check,
   Copy,
   Download,
   Ellipsis,
+  Eye,
+  EyeOff,
   FileText,
   FolderInput,
   Link,
+  LockKeyhole,
   PanelBottom,
   Pin,
   PinOff,
@@ -28,8 +31,11 @@ import { useMoving } from '@/features/tree/moving'
 import { useSession } from '@/data/session/store'
 import { canEdit, canPlace } from '@/features/tree/queries'
 import { isTemplate, marked } from '@/features/tree/template'
+import { useTrustActions } from '@/features/trust/actions'
 
 const ExportDialog = defineAsyncComponent(() => import('@/features/export/ExportDialog.vue'))
+const RetireDialog = defineAsyncComponent(() => import('@/features/trust/RetireDialog.vue'))
+const VerifyDialog = defineAsyncComponent(() => import('@/features/trust/VerifyDialog.vue'))
 
 defineProps<{ note: Note; content: Content }>()
 const emit = defineEmits<{ tags: [tags: string[]] }>()
@@ -42,6 +48,8 @@ const phone = usePhone()
 const { saved } = useSettings()
 /** Counts the openings, so that a dialog that failed to load is tried again; 0 while it is closed. */
 const exporting = ref(0)
+const trust = useTrustActions()
+const asking = ref<'verify' | 'retire'>()
 </script>
 
 <template>
@@ -63,7 +71,7 @@ const exporting = ref(0)
           {{ $t(note.pinned ? 'note.unpin' : 'note.pin') }}
         </DropdownMenuItem>
         <DropdownMenuItem class="row menu-item" @select="actions.archive(note, !note.archived)">
-          <component :is="note.archived ? ArchiveRestore : Archive" class="size-4.5 text-muted" aria-hidden="true" />
+          <component :is="note.archived ? Eye : EyeOff" class="size-4.5 text-muted" aria-hidden="true" />
           {{ $t(note.archived ? 'note.unarchive' : 'note.archive') }}
         </DropdownMenuItem>
         <LevelMenu :note-id="note.id" />
@@ -71,6 +79,20 @@ const exporting = ref(0)
           <span class="size-4.5"><Check v-if="saved.markdown" class="size-4.5" aria-hidden="true" /></span>{{ $t('note.markdown') }}
         </DropdownMenuItem>
         <DropdownMenuSeparator class="my-1 h-px bg-line" />
+        <template v-if="canEdit(note)">
+          <DropdownMenuItem v-if="!note.retirement" class="row menu-item" @select="asking = 'verify'">
+            <BadgeCheck class="size-4.5 text-muted" aria-hidden="true" />{{ $t('trust.verify') }}…
+          </DropdownMenuItem>
+          <DropdownMenuItem class="row menu-item" @select="trust.lock(note.id, !note.locked)">
+            <LockKeyhole class="size-4.5 text-muted" aria-hidden="true" />
+            {{ $t(note.locked ? 'trust.unlock' : 'trust.lock') }}
+          </DropdownMenuItem>
+          <DropdownMenuItem class="row menu-item" @select="asking = 'retire'">
+            <ArchiveX class="size-4.5 text-muted" aria-hidden="true" />
+            {{ $t(note.retirement?.inherited === false ? 'trust.changeReplacement' : 'trust.retire') }}…
+          </DropdownMenuItem>
+          <DropdownMenuSeparator class="my-1 h-px bg-line" />
+        </template>
         <DropdownMenuItem v-if="canPlace(note) && session.can('share')" class="row menu-item" @select="moving.choosing = [note]">
           <FolderInput class="size-4.5 text-muted" aria-hidden="true" />{{ $t('tree.moveTo') }}
         </DropdownMenuItem>
@@ -109,4 +131,6 @@ const exporting = ref(0)
     </DropdownMenuPortal>
   </DropdownMenuRoot>
   <ExportDialog v-if="exporting" :key="exporting" :note="note" :content="content" @close="exporting = 0" />
+  <VerifyDialog v-if="asking === 'verify'" :note="note" @close="asking = undefined" />
+  <RetireDialog v-if="asking === 'retire'" :note="note" @close="asking = undefined" />
 </template>

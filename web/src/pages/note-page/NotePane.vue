@@ -4,24 +4,36 @@ import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch } from 
 import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import SlottedText from '@/i18n/SlottedText.vue'
+import { usePhone } from '@/ui/media'
 import { useNotices } from '@/ui/notices'
+import { useScrolledAway, useWidth } from '@/ui/observed'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { blockIn } from '@/lib/markdown/frontMatter'
-import { hasView } from '@/lib/markdown/view'
+import { showsChildren } from '@/lib/markdown/view'
 import type { EditSession } from '@/data/saving/session'
 import { useEditing } from '@/data/saving/store'
 import { useLive } from '@/data/live/store'
 import { useWriterName, writerOf } from '@/data/people/writer'
 import { useSession } from '@/data/session/store'
+import { provideArrivals } from '@/features/files/arrival'
 import NoteChildren from '@/features/tree/NoteChildren.vue'
 import NotePath from '@/features/tree/NotePath.vue'
+import NoteStatus from '@/features/trust/NoteStatus.vue'
+import RetiredNotice from '@/features/trust/RetiredNotice.vue'
 import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
 import { useNotePlace } from '@/features/place/note'
 import { useLatePart } from './latePart'
 import NoteHeader from './NoteHeader.vue'
-import { useScrolledAway, useWidth } from './pane'
-import { CommentedView, ConflictNotice, MarkdownEditor, PropertyForm, RecoveryNotice, RightRail } from './parts'
+import {
+  CommentedView,
+  ConflictNotice,
+  MarkdownEditor,
+  NoteFiles,
+  PropertyForm,
+  RecoveryNotice,
+  RightRail,
+} from './parts'
 import { usePassage } from './passage'
 import RefusalNotice from './RefusalNotice.vue'
 import TagField from './TagField.vue'
@@ -34,10 +46,11 @@ const nameOf = useWriterName()
 const live = useLive()
 const notices = useNotices()
 const modes = useModes()
+const phone = usePhone()
 const focus = useEditorFocus()
 const view = useSessionView(computed(() => props.session))
 
-const editor = useLatePart<InstanceType<typeof import('@/features/editor/MarkdownEditor.vue').default>>('editor')
+const editor = useLatePart<InstanceType<typeof import('./MarkdownEditor.vue').default>>('editor')
 const reader = useLatePart<InstanceType<typeof import('@/features/comments/CommentedView.vue').default>>('reader')
 const pane = useTemplateRef<HTMLElement>('pane')
 const titleField = useTemplateRef('titleField')
@@ -48,7 +61,9 @@ const stage = useTemplateRef<HTMLElement>('stage')
 const paneStyle = computed(() => ({ '--free-width': `${paneWidth.value - 64}px` }))
 const stageStyle = computed(() => ({ ...paneStyle.value, width: `${pane.value?.offsetWidth}px` }))
 const role = computed(() => props.note?.role ?? 'owner')
-const canEdit = computed(() => role.value === 'owner' || role.value === 'editor')
+const isEditor = computed(() => role.value === 'owner' || role.value === 'editor')
+const editsRetired = ref(false)
+const canEdit = computed(() => isEditor.value && !props.note?.locked && (!props.note?.retirement || editsRetired.value))
 const writing = computed(() => canEdit.value && modes.mode === 'write')
 const isNew = !props.session.id || (props.note?.version === 1 && !props.note.title && !props.note.body && props.note.createdBy.id === account.user?.id)
 
@@ -108,7 +123,10 @@ watch(editor, async (arrived) => {
   arrived.focus()
 })
 watch(() => focus.wanted, focusEditor)
-watch(titleField, (field) => isNew && field?.focus(), { once: true })
+provideArrivals(() => pane.value, () => canEdit.value, () => (modes.mode = 'write'))
+const isCopy = !!props.note && focus.unnamed === props.note.id
+if (isCopy) focus.unnamed = undefined
+watch(titleField, (field) => (isCopy ? field?.select() : isNew && field?.focus()), { once: true })
 
 usePassage(pane, () => (writing.value ? editor.value : reader.value))
 
@@ -140,6 +158,14 @@ async function reveal(heading: { line: number; index: number }) {
           />
           <RefusalNotice v-if="view.refusal" :session="session" :refusal="view.refusal" class="mb-6" />
           <p v-if="view.deviceFails" role="alert" class="mb-6 rounded-lg bg-warn-soft px-3 py-2.5">{{ $t('save.tabOnly') }}</p>
+          <RetiredNotice
+            v-if="note?.retirement"
+            v-model:edited="editsRetired"
+            :note-id="note.id"
+            :retirement="note.retirement"
+            :is-editor="isEditor"
+            class="mb-6"
+          />
           <NotePath v-if="note" :note="note" />
           <TitleField
             ref="titleField"
@@ -171,7 +197,18 @@ async function reveal(heading: { line: number; index: number }) {
               </button>
             </div>
           </div>
-          <div v-if="hasForm && block" class="-mt-5 mb-5" :style="{ minHeight: `${block.entries.length * 2}rem` }">
+          <NoteStatus
+            v-if="note && (note.verification || note.locked)"
+            :note="note"
+            :version="block?.version ?? note.version"
+            :is-editor="isEditor"
+            class="-mt-5 mb-7"
+          />
+          <div
+            v-if="hasForm && block"
+            class="-mt-5 mb-5"
+            :style="{ minHeight: `${Math.min(block.entries.length, phone ? 3 : Infinity) * 2}rem` }"
+          >
             <PropertyForm
               v-model:adding="isAddingProperty"
               :session="session"
@@ -194,7 +231,13 @@ async function reveal(heading: { line: number; index: number }) {
             :can-edit="canEdit"
           />
           <p v-else-if="!note?.hasChildren" class="text-muted">{{ $t('note.nothing') }}</p>
-          <NoteChildren v-if="note" :note="note" :unlisted="hasView(note.body)" class="relative" />
+          <NoteFiles
+            v-if="note && view?.mine.body.includes('/files/')"
+            :note-id="note.id"
+            :body="view.mine.body"
+            :is-writing="writing"
+          />
+          <NoteChildren v-if="note" :note="note" :unlisted="showsChildren(note.body)" class="relative" />
         </div>
       </div>
       <RightRail

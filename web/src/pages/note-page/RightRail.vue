@@ -8,7 +8,6 @@ import { isForInputMethod } from '@/ui/inputMethod'
 import CommentsPanel from '@/features/comments/CommentsPanel.vue'
 import type { EditSession } from '@/data/saving/session'
 import HistoryPanel from '@/features/history/HistoryPanel.vue'
-import AccessList from '@/features/sharing/AccessList.vue'
 import { useModes, type RightTab } from '@/features/layout/modes'
 import { useShell } from '@/features/layout/panels'
 import LinkedFrom from './LinkedFrom.vue'
@@ -25,7 +24,7 @@ const emit = defineEmits<{ reveal: [heading: { line: number; index: number }] }>
 const modes = useModes()
 const view = useSessionView(computed(() => props.session))
 const shell = useShell()
-const tabs: RightTab[] = ['outline', 'comments', 'history', 'access']
+const tabs: RightTab[] = ['outline', 'comments', 'history']
 const root = useTemplateRef('root')
 
 // A panel that covers the note takes the focus, unless a field in it has done so.
@@ -71,7 +70,6 @@ function close(event: KeyboardEvent) {
       <TabsContent value="history" class="scroll min-h-0 flex-1 -outline-offset-2">
         <HistoryPanel :note="note" :session="session" :stage="shell.rightRailFits ? stage : null" />
       </TabsContent>
-      <TabsContent value="access" class="scroll min-h-0 flex-1 p-4 -outline-offset-2"><AccessList :note="note" /></TabsContent>
     </TabsRoot>
   </aside>
 </template>

@@ -27,7 +27,11 @@ watch(
   },
 )
 
-defineExpose({ focus: () => field.value?.focus() })
+function select(): void {
+  field.value?.focus()
+  field.value?.select()
+}
+defineExpose({ focus: () => field.value?.focus(), select })
 </script>
 
 <template>

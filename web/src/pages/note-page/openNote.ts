@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import { useNoteCache } from '@/data/cache/cache'
+import { useOpened } from '@/data/cache/opened'
 import { useNote, useNoteReader } from '@/data/cache/queries'
 import { useSeen } from '@/data/cache/seen'
 import type { EditSession } from '@/data/saving/session'
@@ -131,5 +132,11 @@ function replaceLocalId({ id, isLocal }: Source, view: ReturnType<typeof useSess
 
 function markSeen(note: Ref<Note | undefined>) {
   const seen = useSeen()
+  const opened = useOpened()
   watch(note, (now) => now && seen.markSeen(now.id, now.version), { immediate: true })
+  watch(
+    () => note.value?.id,
+    (id) => id && opened.add(id),
+    { immediate: true },
+  )
 }

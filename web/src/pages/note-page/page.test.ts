@@ -14,6 +14,7 @@ const readInTrash = vi.fn(() => Promise.reject(new ApiError(404, 'not-found', ''
 vi.mock('@/data/cache/queries', () => ({ useNote: () => answer, useNoteReader: () => readInTrash }))
 vi.mock('@/data/cache/cache', () => ({ useNoteCache: () => ({ store: () => undefined }) }))
 vi.mock('@/data/cache/seen', () => ({ useSeen: () => ({ markSeen: () => undefined }) }))
+vi.mock('@/data/cache/opened', () => ({ useOpened: () => ({ add: () => undefined }) }))
 vi.mock('@/data/cache/currentList', () => ({ useCurrentList: () => reactive({ title: '', location: '/' }) }))
 const session = ref<object>()
 const opened = () => (session.value = { id: 'n1', key: 'k', mine: { title: '' }, remote: () => undefined })

@@ -5,6 +5,7 @@ import { pageLanguage, t } from '@/i18n/reader'
 import { withRegion } from '@/i18n/region'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
+import { markdownOfText } from '@/lib/markdown/text'
 import { alert, button, element, labelled } from './dom'
 import type { Comment, Refusal } from './open'
 
@@ -90,7 +91,7 @@ function form(label: string, draft: string, send: Send): HTMLFormElement {
     event.preventDefault()
     submit.disabled = true
     problem.replaceChildren()
-    comment = { ...comment, name: name.value, body: body.value }
+    comment = { ...comment, name: name.value, body: markdownOfText(body.value) }
     const answer = await send(comment)
     submit.disabled = false
     if (typeof answer === 'object') {

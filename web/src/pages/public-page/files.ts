@@ -2,8 +2,10 @@ import { base } from '@/api/base'
 import { sender } from '@/api/http'
 import { t } from '@/i18n/reader'
 import { saveFile } from '@/ui/file'
+import { enlargeButton, enlargeLabel, pdfType, viewPdf, viewPicture } from '@/lib/viewer/open'
 import { pictureAddressOf } from '@/features/files/address'
 import { fileAt } from '@/features/files/link'
+import { download } from '@/features/files/name'
 import { admit, playerFor, typeAt } from '@/features/files/player'
 import { siteFilePath } from './addresses'
 import { alert, element } from './dom'
@@ -19,10 +21,16 @@ function admitPlayer(secret: string, id: string): string {
   return admit(path, `${secret}:${pass}:${encodeURIComponent(noteId)}`)
 }
 
-/** Shows the pictures in a note, plays its sound and films, and lets readers save its other files. */
+function makeEnlargeable(holder: HTMLElement, image: HTMLImageElement): void {
+  const picture = () => ({ name: image.alt, address: image.src })
+  holder.classList.add('enlargeable')
+  holder.append(enlargeButton(enlargeLabel(image.alt), picture))
+  image.onclick = () => viewPicture(picture())
+}
+
+/** Shows the pictures and PDFs in a note, plays its sound and films, and lets readers save its other files. */
 export function showFiles(content: ParentNode, secret: string): void {
-  const read = (id: string) =>
-    send<Blob>('/api/v1/links/file', { method: 'POST', body: { ...keyOf(secret), id }, file: true, timeout: 600_000 })
+  const read = (id: string) => download(send, '/api/v1/links/file', { method: 'POST', body: { ...keyOf(secret), id } })
   for (const holder of content.querySelectorAll<HTMLElement>('[data-image^="/files/"]')) {
     const file = fileAt(holder.dataset.image!)
     if (!file) continue
@@ -37,6 +45,7 @@ export function showFiles(content: ParentNode, secret: string): void {
     }
     image.onerror = giveUp
     holder.replaceChildren(image)
+    if (!holder.closest('a')) makeEnlargeable(holder, image)
     const sitePath = siteFilePath(id)
     if (sitePath) image.src = sitePath
     else read(id).then(pictureAddressOf).then((address) => (image.src = address), giveUp)
@@ -50,11 +59,13 @@ export function showFiles(content: ParentNode, secret: string): void {
     const sitePath = siteFilePath(file.id)
     if (sitePath) link.href = sitePath
     const away = () => link.after(alert(t('reader.away')))
-    const save = async () => (sitePath ? location.assign(sitePath) : saveFile(await read(file.id), link.textContent))
+    const save = async () => (sitePath ? location.assign(sitePath) : saveFile(await read(file.id)))
     let player: HTMLMediaElement | undefined
     const open = async () => {
       const src = sitePath ?? admitPlayer(secret, file.id)
-      const kind = playerFor(await typeAt(send, src.slice(base.length)))
+      const type = await typeAt(send, src.slice(base.length))
+      if (type === pdfType) return viewPdf(await (sitePath ? download(send, src.slice(base.length)) : read(file.id)))
+      const kind = playerFor(type)
       if (!kind) return save()
       player?.remove()
       player = Object.assign(document.createElement(kind), { src, controls: true, autoplay: true, playsInline: true, className: 'mt-2 block w-full' })

@@ -8,7 +8,7 @@ import { outlineOf } from './outline'
 import { searchOf } from './search'
 import { treeOf } from './tree'
 
-/** Adds nothing if the server sent no tree, as for a single note or during an upgrade. */
+/** Adds nothing if the server sent no tree, as for a single note. */
 export function addFrame(page: HTMLElement, note: LinkedNote, secret: string): void {
   const pages = note.navigation?.tree ?? []
   const [top] = pages

@@ -3,12 +3,13 @@ import { fitToPaper } from '@/features/reader/fit'
 import { pageLanguage, t } from '@/i18n/reader'
 import { withRegion } from '@/i18n/region'
 import { followAnchors, linkHeadings } from '@/lib/markdown/anchors'
+import { offerEmbeds } from '@/lib/markdown/embeds'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { element } from './dom'
 import { showFiles } from './files'
 import { addFrame } from './frame'
-import { addNavigation, linkWithin, replaceViews, titleOf } from './navigation'
+import { addNavigation, linkTo, linkWithin, replaceViews, titleOf } from './navigation'
 import { comment } from './open'
 import { drawAndKeepPlace } from './place'
 
@@ -22,15 +23,25 @@ export function showNote(page: HTMLElement, note: LinkedNote, secret: string): v
   unlink(body)
   linkHeadings(body, note.body, t('reader.heading'))
   showFiles(body, secret)
+  offerEmbeds(body)
   const heading = element('h1', 'site-title', titleOf(note))
   heading.dir = 'auto'
   page.replaceChildren(heading, dateOf(note), note.body ? body : element('p', 'text-muted', t('reader.nothing')))
+  if (note.retired) heading.before(retiredNotice(note))
   if (note.navigation) addNavigation(page, listsChildren ? { ...note.navigation, children: [] } : note.navigation)
   addFrame(page, note, secret)
   followAnchors(body)
   void drawAndKeepPlace(body)
   addEventListener('beforeprint', () => fitToPaper(body))
   if (note.threads) void addComments(page, note.threads, secret)
+}
+
+function retiredNotice({ replacement }: LinkedNote): HTMLElement {
+  const notice = element('p', 'site-retired', t('reader.retired'))
+  notice.role = 'note'
+  const [before, after] = t('reader.replacement', { title: '\n' }).split('\n') as [string, string]
+  if (replacement) notice.append(' ', before, linkTo(replacement), after)
+  return notice
 }
 
 function dateOf({ updatedAt }: LinkedNote): HTMLElement {

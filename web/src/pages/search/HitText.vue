@@ -1,16 +1,25 @@
 <script setup lang="ts">
+import { Paperclip } from '@lucide/vue'
 import { computed } from 'vue'
 import type { NoteItem } from '@/api/gen/note'
+import { t } from '@/i18n'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { splitIcon } from '@/ui/titleIcon'
 import { oneLine, preview } from '@/lib/markdown/plain'
+import StatusMark from '@/features/trust/StatusMark.vue'
 import MarkedText from './MarkedText.vue'
 
 /** A note among results. Beside the note's icon, its title has no emoji. A clipped excerpt has one line. */
 const props = defineProps<{ note: NoteItem; besideIcon?: boolean; clipped?: boolean }>()
 const title = computed(() => (props.besideIcon ? splitIcon(props.note.title).text : props.note.title))
 const words = computed(() => props.note.hit?.words.join(' ') ?? '')
+const file = computed(() => {
+  const { name, type, page, sheet } = props.note.hit?.file ?? {}
+  if (page) return t(type === 'application/pdf' ? 'search.filePage' : 'search.fileSlide', { name, page })
+  return sheet ? t('search.fileSheet', { name, sheet }) : name
+})
 const excerpt = computed(() => {
+  if (file.value) return props.note.excerpt // it is no Markdown
   const heading = oneLine(props.note.hit?.heading ?? '')
   const text = preview(props.note)
   return heading && heading !== props.note.title && !text.startsWith(heading) ? `${heading}: ${text}` : text
@@ -27,6 +36,10 @@ const excerpt = computed(() => {
     <bdi v-if="note.path" class="block truncate text-s text-muted" data-test="path">{{
       note.path.map(({ title }) => title || $t('common.untitled')).join(' / ')
     }}</bdi>
+    <StatusMark :verification="note.verification" :is-retired="!!note.retirement" />
+    <span v-if="file" class="flex items-center gap-1 text-s">
+      <Paperclip class="size-3.5 shrink-0" aria-hidden="true" /><bdi class="truncate">{{ file }}</bdi>
+    </span>
     <MarkedText
       v-if="note.hit"
       class="text-s text-muted"

@@ -16,7 +16,9 @@ import { usePeopleList } from '@/data/people/list'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { folded, type TagBranch } from '@/features/tags/folding'
+import { verificationStates } from '@/features/trust/state'
 import { exclusionsIn, quotedList } from './exclusions'
+import { findNotes } from './find'
 import HitText from './HitText.vue'
 import { placeOf } from './place'
 
@@ -33,6 +35,7 @@ const parameter = (name: string) =>
     set: (value) => search({ ...route.query, q: text.value.trim() || undefined, [name]: value || undefined }),
   })
 const [q, below, tag, author, from, to] = [parameter('q'), parameter('below'), parameter('tag'), parameter('author'), parameter('from'), parameter('to')]
+const verification = parameter('verification')
 watch(q, (now) => (text.value = now), { immediate: true })
 const exclusions = computed(() => exclusionsIn(q.value))
 const inTrash = computed(() => below.value === 'trash')
@@ -43,6 +46,7 @@ const filter = computed(() => {
     ...(inTrash.value ? { view: 'trash' as const } : { below: below.value || undefined }),
     ...(tag.value ? { tag: tag.value, includeSubtags: true } : {}),
     author: author.value || undefined,
+    verification: verificationStates.find((state) => state === verification.value),
     changedSince: period.from,
     changedBefore: period.to,
   }
@@ -50,7 +54,8 @@ const filter = computed(() => {
 const filtered = computed(() => Object.values(filter.value).some(Boolean))
 const list = useInfiniteQuery({
   queryKey: computed(() => [...keys.results, q.value, filter.value]),
-  queryFn: ({ pageParam, signal }) => notes.list({ ...filter.value, q: q.value || undefined, match: 'best', cursor: pageParam, limit: 20 }, signal),
+  queryFn: ({ pageParam, signal }) =>
+    findNotes(notes, { ...filter.value, q: q.value || undefined, cursor: pageParam, limit: 20 }, signal),
   initialPageParam: undefined as string | undefined,
   getNextPageParam: (page) => page.nextCursor ?? undefined,
   placeholderData: keepPreviousData,
@@ -106,17 +111,27 @@ watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach((
           <option v-for="[id, name] in [...authors].sort((a, b) => a[1].localeCompare(b[1]))" :key="id" :value="id">{{ name }}</option>
         </select>
       </label>
-      <label class="flex min-w-0 flex-col gap-1 sm:col-span-3">
+      <label class="flex min-w-0 flex-col gap-1 sm:col-span-2">
         <span class="font-medium">{{ $t('results.from') }}</span>
         <input v-model="from" type="date" class="field" :max="to" />
       </label>
-      <label class="flex min-w-0 flex-col gap-1 sm:col-span-3">
+      <label class="flex min-w-0 flex-col gap-1 sm:col-span-2">
         <span class="font-medium">{{ $t('results.to') }}</span>
         <input v-model="to" type="date" class="field" :min="from" />
+      </label>
+      <label class="col-span-2 flex min-w-0 flex-col gap-1">
+        <span class="font-medium">{{ $t('noteView.builtIn.verification') }}</span>
+        <select v-model="verification" class="field">
+          <option value="">{{ $t('trust.anyState') }}</option>
+          <option v-for="state in verificationStates" :key="state" :value="state">
+            {{ $t(`trust.state.${state}`) }}
+          </option>
+        </select>
       </label>
     </form>
     <div role="status">
       <p v-for="one in corrections" :key="one.typed" class="mb-3 text-muted">{{ $t('results.corrected', one) }}</p>
+      <p v-if="firstPage?.isFromDevice" class="mb-3 text-muted">{{ $t('device.search') }}</p>
       <p v-if="firstPage?.indexBehind" class="mb-3 text-muted">{{ $t('search.behind') }}</p>
       <p v-if="firstPage?.truncated" class="mb-3 text-muted">{{ $t('search.truncated') }}</p>
       <p v-if="exclusions" class="mb-3 text-muted">

@@ -10,6 +10,7 @@ import AppDialog from '@/ui/AppDialog.vue'
 import { useChoice } from '@/ui/choice'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
+import { useOpenedNotes } from '@/data/cache/opened'
 import { unique } from '@/data/cache/queries'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
@@ -17,6 +18,7 @@ import { hasTyped } from '@/ui/fold'
 import NoteIcon from '@/features/tree/NoteIcon.vue'
 import { useCommands, type Command } from './commands'
 import { exclusionsIn, quotedList } from './exclusions'
+import { findNotes } from './find'
 import HitText from './HitText.vue'
 import { knownByTitle } from './knownTitles'
 import { placeOf } from './place'
@@ -46,11 +48,19 @@ watch(text, () => {
 })
 watch(open, (now) => !now && (text.value = wanted.value = ''))
 
+const isFromDevice = ref(false)
+const opened = useOpenedNotes(open)
+/** Before a letter is typed, these are offered. Without any, the notes that changed last are. */
+const lastOpened = computed(() =>
+  text.value.trim() ? [] : opened.items.value.filter(({ id }) => id !== router.currentRoute.value.params.id),
+)
 const query = useQuery<NoteItem[]>({
   queryKey: computed(() => keys.search(wanted.value, 'best')),
   queryFn: async ({ signal }) => {
     const q = wanted.value || undefined
-    return (await notes.list({ q, match: 'best', limit: q ? maxHits : 6 }, signal)).items
+    const page = await findNotes(notes, { q, limit: q ? maxHits : 6 }, signal)
+    isFromDevice.value = !!page.isFromDevice
+    return page.items
   },
   enabled: open,
   placeholderData: (before: NoteItem[] | undefined) => before,
@@ -59,7 +69,10 @@ const query = useQuery<NoteItem[]>({
   // The search knows new text a moment after it was saved.
   refetchInterval: ({ state }) => (wanted.value && state.data?.length === 0 ? 2_000 : false),
 })
-const error = computed(() => (query.error.value instanceof ApiError ? query.error.value : undefined))
+const error = computed(() =>
+  query.error.value instanceof ApiError && !lastOpened.value.length ? query.error.value : undefined,
+)
+const notesTitle = computed(() => (lastOpened.value.length ? 'home.opened' : 'search.recent'))
 const answered = computed(
   () => wanted.value === text.value.trim() && query.isSuccess.value && !query.isPlaceholderData.value,
 )
@@ -67,6 +80,7 @@ const known = computed(() => knownByTitle(client, text.value))
 /** Until the server answers, matching titles stand above the results from before. */
 const found = computed<NoteItem[]>(() => {
   const results = query.data.value ?? []
+  if (lastOpened.value.length) return lastOpened.value.slice(0, 6)
   if (answered.value) return withHeld(results)
   return unique([...known.value, ...results]).slice(0, maxHits)
 })
@@ -123,7 +137,8 @@ watch(settled, (now) => {
 })
 
 function chooseOrWait(entry: Entry): unknown {
-  const isMeant = entry.kind === 'command' || active.value > 0 || entry.id === known.value[0]?.id
+  const isMeant =
+    entry.kind === 'command' || active.value > 0 || lastOpened.value.length > 0 || entry.id === known.value[0]?.id
   if (settled.value || isMeant) return choose(entry)
   openFirst.value = true
   return search()
@@ -171,6 +186,7 @@ async function choose(entry: Entry) {
         {{ $t('search.excluded', { words: quotedList(exclusions.words) }) }}
       </p>
       <p v-else-if="settled && wanted && !found.length" class="px-3 py-3 text-muted">{{ $t('search.none', { q: wanted }) }}</p>
+      <p v-if="isFromDevice && wanted && !error" class="px-3 py-2 text-s text-muted">{{ $t('device.search') }}</p>
       <div id="palette-entries" role="listbox" :aria-label="$t('search.title')">
         <template v-for="(entry, index) in entries" :key="`${entry.kind}-${entry.id}`">
           <p
@@ -178,7 +194,7 @@ async function choose(entry: Entry) {
             role="presentation"
             class="px-3 pt-2 pb-1 text-s font-medium text-muted"
           >
-            {{ entry.kind === 'command' ? $t('search.commands') : text ? $t('search.notes') : $t('search.recent') }}
+            {{ entry.kind === 'command' ? $t('search.commands') : $t(text ? 'search.notes' : notesTitle) }}
           </p>
           <div
             :id="`palette-${index}`"

@@ -1,5 +1,5 @@
 import {
-  Archive, Building, Clock, Keyboard, ListTodo, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon,
+  Building, Clock, EyeOff, House, Keyboard, ListTodo, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon,
   Trash2, Users, UsersRound,
 } from '@lucide/vue'
 import { computed, type Component } from 'vue'
@@ -18,6 +18,8 @@ export interface Command {
   run(): unknown
 }
 
+type Page = 'home' | 'all' | 'pinned' | 'shared' | 'archived' | 'trash' | 'tasks'
+
 /** The commands of the palette. */
 export function useCommands() {
   const router = useRouter()
@@ -27,7 +29,7 @@ export function useCommands() {
   const newNote = useNewNote()
   const signOut = useSignOut()
 
-  const view = (name: 'all' | 'pinned' | 'shared' | 'archived' | 'trash' | 'tasks', icon: Component): Command => ({
+  const view = (name: Page, icon: Component): Command => ({
     id: name,
     label: t('commands.goTo', { view: t(`views.${name}`) }),
     icon,
@@ -42,10 +44,11 @@ export function useCommands() {
 
   return computed<Command[]>(() => [
     { id: 'new', label: t('commands.new'), icon: SquarePen, run: newNote },
+    view('home', House),
     view('all', Clock),
     view('pinned', Pin),
     view('shared', Users),
-    view('archived', Archive),
+    view('archived', EyeOff),
     view('trash', Trash2),
     view('tasks', ListTodo),
     { id: 'theme', label: t('commands.theme'), icon: SunMoon, run: settings.toggleTheme },

@@ -7,6 +7,8 @@ export interface Exclusions {
   words: string[]
   /** The query that searches for these words, too. */
   literal: string
+  /** The query without them. */
+  rest: string
 }
 
 /** What the minus signs of a query exclude, if anything. In `rm -rf`, people do not mean that. */
@@ -20,7 +22,7 @@ export function exclusionsIn(query: string): Exclusions | undefined {
     return word ? `"${found.replaceAll('"', ' ')}"` : `"${phrase}"`
   })
   // The service searches for the words of a query that has only exclusions.
-  return words.length && rest.trim() ? { words, literal } : undefined
+  return words.length && rest.trim() ? { words, literal, rest } : undefined
 }
 
 export const quotedList = (words: string[]): string => words.map((text) => t('common.quoted', { text })).join(', ')

@@ -3,8 +3,8 @@ import { TriangleAlert } from '@lucide/vue'
 import { ref } from 'vue'
 import { RouterLink } from 'vue-router'
 
-/** Points to a section of the workspace's settings. Once hidden, it returns when `state` changes. */
-const props = defineProps<{ section: 'backup' | 'sites'; text: string; state: string }>()
+/** Points to a section of the workspace's settings, if it has one. Once hidden, it returns when `state` changes. */
+const props = defineProps<{ section: 'backup' | 'sites' | 'certificate'; text: string; state: string }>()
 
 const storageKey = `nw-hidden-notice-${props.section}`
 const hidden = ref(localStorage.getItem(storageKey))
@@ -24,6 +24,7 @@ function hide(): void {
     <TriangleAlert class="size-4 shrink-0 text-warn max-md:hidden" aria-hidden="true" />
     <span>{{ text }}</span>
     <RouterLink
+      v-if="section !== 'certificate'"
       :to="`/settings/workspace/${section}`"
       class="touch inline-flex items-center font-medium underline underline-offset-2"
     >

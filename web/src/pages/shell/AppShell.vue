@@ -14,7 +14,6 @@ import { useSettings } from '@/features/layout/settings'
 import { useEditorFocus } from '@/features/layout/focus'
 import MoveDialogs from '@/features/tree/MoveDialogs.vue'
 import { useShell } from '@/features/layout/panels'
-import { useStartNote } from '../note-list/start'
 import { loadPartsAhead } from '../note-page/latePart'
 import { useDevice } from './device'
 import { useTimeZone } from './timeZone'
@@ -44,7 +43,6 @@ useCommentOutbox()
 useDevice()
 useTimeZone()
 useOpenedNotification()
-useStartNote()
 useUnfinishedBulk()
 onScopeDispose(keepFocus())
 void import('./longPaste').then(({ reportLongPaste }) => document.addEventListener('paste', reportLongPaste))

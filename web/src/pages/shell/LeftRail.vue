@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Archive, Clock, CloudUpload, ListTodo, PanelLeftClose, Pin, Plus, Search, Trash2 } from '@lucide/vue'
+import { Clock, CloudUpload, EyeOff, House, ListTodo, PanelLeftClose, Pin, Plus, Search, Trash2 } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
@@ -25,7 +25,7 @@ const route = useRoute()
 const newNote = useNewNote()
 const workspace = useWorkspace()
 const tags = useTags()
-/** Inbox and Tasks stay in place, unless that leaves no room for the rest. */
+/** Home, Inbox and Tasks stay in place, unless that leaves no room for the rest. */
 const short = useMedia('(max-height: 500px)')
 const isScrolled = ref(false)
 
@@ -34,7 +34,7 @@ const views = [
   { view: 'pinned', icon: Pin },
 ] as const
 const later = [
-  { view: 'archived', icon: Archive },
+  { view: 'archived', icon: EyeOff },
   { view: 'trash', icon: Trash2 },
 ] as const
 
@@ -86,6 +86,11 @@ function write() {
 
     <nav class="flex min-h-0 flex-1 flex-col" :class="{ scroll: short }" :aria-label="$t('views.label')">
       <ul class="flex shrink-0 flex-col gap-px px-2 pb-px">
+        <li>
+          <RouterLink :to="{ name: 'home' }" class="row" :exact-active-class="current">
+            <House class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t('views.home') }}
+          </RouterLink>
+        </li>
         <li><InboxLink /></li>
         <li>
           <RouterLink :to="{ name: 'tasks' }" class="row" :active-class="current">

@@ -17,6 +17,8 @@ import PageFrame from '@/features/layout/PageFrame.vue'
 import { useChanges } from '@/features/tasks/changes'
 import DueDialog from '@/features/tasks/DueDialog.vue'
 import TaskRow from '@/features/tasks/TaskRow.vue'
+import ReviewRow from '@/features/trust/ReviewRow.vue'
+import { useReviews } from '@/features/trust/reviews'
 import { type Row, rowsOf, useGroups } from './groups'
 import TaskFilters from './TaskFilters.vue'
 
@@ -35,13 +37,24 @@ const filter = computed<TaskFilter>({
 })
 const isFiltered = computed(() => Object.values(filter.value).some(Boolean))
 
+const allReviews = useReviews()
+const reviews = computed(() => {
+  const { person, below, done } = filter.value
+  const all = person || done ? [] : (allReviews.data.value ?? [])
+  return all.filter((note) => !below || [note, ...(note.path ?? [])].some(({ id }) => id === below))
+})
+
 /** The minute is old if no other page has used it. */
 const day = computed(() => today(Math.max(minute.value, Date.now())))
 const groups = useGroups(filter, day)
 const failed = computed(() => groups.value.filter((group) => group.error))
-const error = computed(() => failed.value.map((group) => group.error).find((err) => err instanceof ApiError))
-const isPending = computed(() => groups.value.some((group) => group.isPending))
-const retry = () => failed.value.forEach((group) => group.retry())
+const errors = computed(() => [...failed.value.map((group) => group.error), allReviews.error.value])
+const error = computed(() => errors.value.find((err) => err instanceof ApiError))
+const isPending = computed(() => allReviews.isPending.value || groups.value.some((group) => group.isPending))
+function retry() {
+  for (const group of failed.value) group.retry()
+  void allReviews.refetch()
+}
 const isLoading = () => client.isFetching({ queryKey: keys.tasks }) > 0
 
 /** The rows change when all groups have arrived. Otherwise a task with a new date would vanish for a moment. */
@@ -72,10 +85,22 @@ watch(rows, async () => {
     </p>
     <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="retry" />
     <SkeletonLines v-else-if="isPending" :rows="5" />
-    <EmptyState v-else-if="!rows.length" :icon="ListTodo" :text="$t(isFiltered ? 'tasks.none' : 'tasks.empty')">
+    <EmptyState
+      v-else-if="!rows.length && !reviews.length"
+      :icon="ListTodo"
+      :text="$t(isFiltered ? 'tasks.none' : 'tasks.empty')"
+    >
       <AppButton v-if="isFiltered" @click="filter = {}">{{ $t('results.reset') }}</AppButton>
       <AppButton v-else @click="newNote()">{{ $t('rail.new') }}</AppButton>
     </EmptyState>
+    <section v-if="reviews.length && !isPending" aria-labelledby="reviews">
+      <h2 id="reviews" class="pt-5 font-semibold">
+        {{ $t('trust.reviews') }} <span class="ms-1 font-normal text-muted">{{ reviews.length }}</span>
+      </h2>
+      <ul>
+        <li v-for="note in reviews" :key="note.id"><ReviewRow class="border-b border-line py-1" :note="note" /></li>
+      </ul>
+    </section>
     <!-- One list for all groups, so that the focus finds a neighbour when a ticked row disappears. -->
     <ul v-if="rows.length && error?.status !== 404" :aria-label="$t('views.tasks')">
       <li v-for="{ key, task, begins, ends } in rows" :key="key">

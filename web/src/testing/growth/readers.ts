@@ -6,7 +6,6 @@ import createMarkdownIt from 'markdown-it'
 import footnotes from 'markdown-it-footnote'
 import { parseDocument } from 'yaml'
 import { Alignment } from '@/features/comments/alignment'
-import { wantedName, withLinks, withNames } from '@/features/comments/mentions'
 import { piecesOf } from '@/features/editor/marks/pieces'
 import { numberedLists } from '@/features/editor/lists/count'
 import { definitionOf } from '@/features/editor/marks/definitions'
@@ -20,7 +19,7 @@ import { datesIn } from '@/lib/markdown/due'
 import { labelsIn } from '@/lib/markdown/faithful'
 import { blanked, blockIn } from '@/lib/markdown/frontMatter'
 import { namesOf, outlineOf } from '@/lib/markdown/headings'
-import { escaped } from '@/lib/markdown/links'
+import { markdownOfText } from '@/lib/markdown/text'
 import { fencedLines, Masked } from '@/lib/markdown/masked'
 import { excerptOf, oneLine, plain, preview } from '@/lib/markdown/plain'
 import { markdown } from '@/lib/markdown/render'
@@ -29,7 +28,7 @@ import { tickOf } from '@/lib/markdown/tasks'
 import { checksumOf } from '@/lib/merging/checksum'
 import { changes } from '@/lib/merging/diff'
 import { textOf } from '@/lib/merging/text'
-import { markdownOf, markdownOfText } from '@/lib/paste/convert'
+import { markdownOf } from '@/lib/paste/convert'
 import { scope } from '@/lib/properties/filter'
 import { withPropertyList } from '@/lib/properties/read'
 import { setProperty } from '@/lib/properties/set'
@@ -79,14 +78,12 @@ export const readers: Reader[] = [
   { name: 'propertiesIn', read: withPropertyList, library: yaml },
   { name: 'setProperty, old value', read: (text) => setProperty(asValue(text), 'key', 'a'), library: yamlValue },
   { name: 'setProperty, new value', read: (text) => setProperty('', 'key', text) },
-  { name: 'labelOf, escaped', read: (text) => [labelOf(text), escaped(text)] },
+  { name: 'labelOf', read: labelOf },
   { name: 'FrontMatter of the import', read: (text) => new FrontMatter(text).properties(), library: yaml },
   { name: 'readViews, hasView', read: (text) => [readViews(text), hasView(text)], library: yaml },
   { name: 'readFilter', read: (text) => readViews(JSON.stringify({ filters: { and: [scope, text] } })) },
   { name: 'tickOf', read: (text) => tickOf(textOf(text), 0), library: markdownIt },
   { name: 'datesIn', read: datesIn },
-  { name: 'withNames', read: (text) => withNames(text, new Map()) },
-  { name: 'withLinks, wantedName', read: (text) => [withLinks(text, new Map([['a', '/b']])), wantedName(text)] },
   { name: 'plain', read: plain },
   { name: 'oneLine', read: oneLine },
   { name: 'excerptOf, preview', read: (text) => preview({ title: 'a', excerpt: excerptOf(text) }) },
@@ -97,12 +94,12 @@ export const readers: Reader[] = [
   { name: 'labelsIn', read: (text) => labelsIn(text, String), size: 60_000 },
   { name: 'changes, checksumOf', read: (text) => [changes(text, edited(text)), checksumOf(textOf(text))] },
   { name: 'changeSameWords', read: sameWords },
-  { name: 'Alignment', read: (text) => new Alignment(text, edited(text)) },
+  { name: 'Alignment', read: (text) => new Alignment(text, edited(text)), library: lezer },
   { name: 'marked, exclusionsIn', read: (text) => [marked(text, 'a é'), exclusionsIn(text)] },
   { name: 'compared', read: (text) => compared(asFragment(text), asFragment(edited(text))), size: 3_000 },
   { name: 'render', read: (text) => markdown.render(text), library: markdownIt },
   { name: 'markdownOf', read: (text) => markdownOf(asHtml(text)), library: lezer },
-  { name: 'markdownOfText', read: markdownOfText, library: lezer },
+  { name: 'markdownOfText', read: (text) => [markdownOfText(text), markdownOfText(text, 'link')] },
   { name: 'noteLanguage, numberedLists', read: numberedLists, library: lezer },
   { name: 'readMarks, definitionOf', read: editorMarks, library: lezer },
   { name: 'piecesOf', read: piecesOf, library: lezer },

@@ -18,6 +18,7 @@ export interface LiveData {
   'note.v1.AccessRequested': { noteId: string; personId?: string; title?: string }
   'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean; public?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean; companions?: string[]; conflict?: boolean; canKeepBoth?: boolean }; newCommentId?: string }
   'note.v1.ThreadDeleted': { noteId: string; actorId?: string; threadId?: string }
+  'note.v1.NoteStatusChanged': { noteId: string; actorId?: string }
   'note.v1.TasksChanged': { noteId: string }
   'note.v1.PropertiesChanged': { noteId: string }
   'note.v1.NotificationsChanged': { workspaceId: string }
@@ -53,6 +54,7 @@ export const liveTypes: readonly string[] = [
   'note.v1.AccessRequested',
   'note.v1.ThreadChanged',
   'note.v1.ThreadDeleted',
+  'note.v1.NoteStatusChanged',
   'note.v1.TasksChanged',
   'note.v1.PropertiesChanged',
   'note.v1.NotificationsChanged',

@@ -17,6 +17,10 @@ export type File = {
      */
     received: number;
     createdAt: string;
+    /**
+     * Only in the list of a note's files: whether the search finds its words. It is `searchable`, `waiting`, `partial`, `no-text`, `too-large`, `unreadable` or `unsupported`.
+     */
+    search?: string;
 };
 
 export type FileList = {
@@ -57,6 +61,82 @@ export type Note = {
      */
     hasChildren: boolean;
     createdBy: Who;
+    /**
+     * Present and true if it is locked.
+     */
+    locked?: boolean;
+    verification?: Verification;
+    retirement?: Retirement;
+};
+
+/**
+ * An editor's statement that a version is correct. It is missing while the note is retired.
+ */
+export type Verification = {
+    version: number;
+    at: string;
+    by: Who;
+    reviewer: Who;
+    /**
+     * The time between two reviews.
+     */
+    months?: number;
+    /**
+     * From then on it is overdue. Missing without an end.
+     */
+    dueAt?: string;
+    /**
+     * The note has a later version.
+     */
+    changed: boolean;
+};
+
+export type NewVerification = {
+    /**
+     * The version that was read. Default: the present one.
+     */
+    version?: number;
+    /**
+     * Without it there is no end.
+     */
+    months?: number;
+    /**
+     * The next review, in place of `months` from now.
+     */
+    dueAt?: string;
+    /**
+     * An editor of the note. Default: the caller. While they are deactivated or no editor, the owner reviews it.
+     */
+    reviewerId?: string;
+};
+
+/**
+ * It names only notes that the caller can open.
+ */
+export type Retirement = {
+    at: string;
+    by: Who;
+    /**
+     * It is retired with a note above it, which is `above`.
+     */
+    inherited: boolean;
+    above?: NoteRef;
+    replacement?: NoteRef;
+};
+
+export type NewRetirement = {
+    /**
+     * The note that readers should use instead. Empty for none.
+     */
+    replacementId?: string;
+};
+
+export type PinnedList = {
+    items: Array<NoteItem>;
+    /**
+     * The pinned notes of which some part is left out.
+     */
+    incomplete: Array<NoteRef>;
 };
 
 /**
@@ -66,7 +146,7 @@ export type NoteItem = {
     id: string;
     title: string;
     /**
-     * The first 200 characters of the body; in a search, of the best passage.
+     * The first 200 characters after the front matter, or none if that exceeds 16 kB; in a search, of the best passage.
      */
     excerpt: string;
     tags: Array<string>;
@@ -101,6 +181,12 @@ export type NoteItem = {
      */
     path?: Array<NoteRef>;
     hit?: Hit;
+    /**
+     * Present and true if it is locked.
+     */
+    locked?: boolean;
+    verification?: Verification;
+    retirement?: Retirement;
 };
 
 /**
@@ -123,6 +209,24 @@ export type Hit = {
      * The nearest heading at the passage or above it.
      */
     heading?: string;
+    file?: FileHit;
+};
+
+/**
+ * With `match=best`, if the words are in a file of the note. The excerpt is then plain text from that file, and `line` is that of its link.
+ */
+export type FileHit = {
+    id: string;
+    name: string;
+    /**
+     * Its media type.
+     */
+    type: string;
+    /**
+     * The page of a PDF, or the slide; counted from 1.
+     */
+    page?: number;
+    sheet?: string;
 };
 
 export type Correction = {
@@ -584,7 +688,7 @@ export type Notification = {
      */
     replacement?: string;
     /**
-     * For the author of a suggestion: `accepted` or `rejected`. Its kind is `reply`.
+     * For the author of a suggestion: `accepted` or `rejected`. For a reviewer whose review is due: `review`. Its kind is `reply`.
      */
     outcome?: string;
     /**
@@ -690,6 +794,10 @@ export type Task = {
      */
     canEdit: boolean;
     /**
+     * Present and true if the note is locked.
+     */
+    locked?: boolean;
+    /**
      * Names this line of this version, for a change. It is no lasting id.
      */
     ref: string;
@@ -788,6 +896,15 @@ export type Row = {
      * Whether one's role allows to change it.
      */
     canEdit: boolean;
+    /**
+     * Present and true if the note is locked.
+     */
+    locked?: boolean;
+    verification?: Verification;
+    /**
+     * Present and true if it is retired.
+     */
+    retired?: boolean;
 };
 
 export type RowGroup = {
@@ -1157,12 +1274,22 @@ export type Who = {
 };
 
 /**
+ * Also the notes below the children, as far as one sees their parents. Each follows its parent.
+ */
+export type Deep = boolean;
+
+/**
+ * Leave out notes with the tag `template`, and those below them.
+ */
+export type NoTemplates = boolean;
+
+/**
  * The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
  */
 export type TextChecksum = string;
 
 /**
- * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+ * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival. The clocks of the note service's replicas must agree.
  */
 export type TypedAt = number;
 
@@ -1257,6 +1384,18 @@ export type ListNotesData = {
          * In place of `q`, only notes whose text links to this note (id). A page may be shorter than `limit` and still have a next one.
          */
         linksTo?: string;
+        /**
+         * Only notes whose verification is in this state. One that is overdue is not `changed`, and one that has changed is not `verified`.
+         */
+        verification?: 'verified' | 'overdue' | 'changed';
+        /**
+         * Only these notes. Up to 100 ids, separated by commas.
+         */
+        ids?: string;
+        /**
+         * Each item gets its `path`.
+         */
+        withPath?: boolean;
         /**
          * Only notes in which a group or everybody has a role; with false, only the others.
          */
@@ -1590,6 +1729,220 @@ export type ClearDraftResponses = {
 };
 
 export type ClearDraftResponse = ClearDraftResponses[keyof ClearDraftResponses];
+
+export type UnverifyNoteData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/verification';
+};
+
+export type UnverifyNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type UnverifyNoteError = UnverifyNoteErrors[keyof UnverifyNoteErrors];
+
+export type UnverifyNoteResponses = {
+    /**
+     * Not verified.
+     */
+    204: void;
+};
+
+export type UnverifyNoteResponse = UnverifyNoteResponses[keyof UnverifyNoteResponses];
+
+export type VerifyNoteData = {
+    body: NewVerification;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/verification';
+};
+
+export type VerifyNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type VerifyNoteError = VerifyNoteErrors[keyof VerifyNoteErrors];
+
+export type VerifyNoteResponses = {
+    /**
+     * Verified.
+     */
+    204: void;
+};
+
+export type VerifyNoteResponse = VerifyNoteResponses[keyof VerifyNoteResponses];
+
+export type ReinstateNoteData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/retirement';
+};
+
+export type ReinstateNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ReinstateNoteError = ReinstateNoteErrors[keyof ReinstateNoteErrors];
+
+export type ReinstateNoteResponses = {
+    /**
+     * Its own retirement has ended.
+     */
+    204: void;
+};
+
+export type ReinstateNoteResponse = ReinstateNoteResponses[keyof ReinstateNoteResponses];
+
+export type RetireNoteData = {
+    body: NewRetirement;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/retirement';
+};
+
+export type RetireNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type RetireNoteError = RetireNoteErrors[keyof RetireNoteErrors];
+
+export type RetireNoteResponses = {
+    /**
+     * Retired.
+     */
+    204: void;
+};
+
+export type RetireNoteResponse = RetireNoteResponses[keyof RetireNoteResponses];
+
+export type UnlockNoteData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/lock';
+};
+
+export type UnlockNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type UnlockNoteError = UnlockNoteErrors[keyof UnlockNoteErrors];
+
+export type UnlockNoteResponses = {
+    /**
+     * Not locked.
+     */
+    204: void;
+};
+
+export type UnlockNoteResponse = UnlockNoteResponses[keyof UnlockNoteResponses];
+
+export type LockNoteData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/lock';
+};
+
+export type LockNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type LockNoteError = LockNoteErrors[keyof LockNoteErrors];
+
+export type LockNoteResponses = {
+    /**
+     * Locked.
+     */
+    204: void;
+};
+
+export type LockNoteResponse = LockNoteResponses[keyof LockNoteResponses];
+
+export type ListReviewsData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/reviews';
+};
+
+export type ListReviewsErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListReviewsError = ListReviewsErrors[keyof ListReviewsErrors];
+
+export type ListReviewsResponses = {
+    /**
+     * Up to 100, the longest overdue first. Templates and retired notes are left out.
+     */
+    200: {
+        items: Array<NoteItem>;
+    };
+};
+
+export type ListReviewsResponse = ListReviewsResponses[keyof ListReviewsResponses];
+
+export type ListPinnedData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/pinned';
+};
+
+export type ListPinnedErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListPinnedError = ListPinnedErrors[keyof ListPinnedErrors];
+
+export type ListPinnedResponses = {
+    /**
+     * Up to 500 notes. The pinned ones come first, and then their trees take turns, level by level.
+     */
+    200: PinnedList;
+};
+
+export type ListPinnedResponse = ListPinnedResponses[keyof ListPinnedResponses];
 
 export type GetPathData = {
     body?: never;
@@ -2264,7 +2617,7 @@ export type ChangeTextData = {
          */
         'Seen-Version'?: number;
         /**
-         * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+         * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival. The clocks of the note service's replicas must agree.
          */
         'Typed-At'?: number;
     };
@@ -2297,7 +2650,7 @@ export type MergeTextData = {
     body: LateChange;
     headers?: {
         /**
-         * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+         * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival. The clocks of the note service's replicas must agree.
          */
         'Typed-At'?: number;
         /**
@@ -3213,6 +3566,14 @@ export type ListRowsData = {
          */
         groupBy?: string;
         /**
+         * Also the notes below the children, as far as one sees their parents. Each follows its parent.
+         */
+        deep?: boolean;
+        /**
+         * Leave out notes with the tag `template`, and those below them.
+         */
+        noTemplates?: boolean;
+        /**
          * nextCursor of the page before. Opaque.
          */
         cursor?: string;
@@ -3251,9 +3612,17 @@ export type ListPropertyOffersData = {
          */
         parent?: string;
         /**
-         * Leave out restricted notes, which other readers of the parent may not see.
+         * Leave out restricted notes, which other readers of the parent may not see. It overrides `deep`.
          */
         unrestricted?: boolean;
+        /**
+         * Also the notes below the children, as far as one sees their parents. Each follows its parent.
+         */
+        deep?: boolean;
+        /**
+         * Leave out notes with the tag `template`, and those below them.
+         */
+        noTemplates?: boolean;
     };
     url: '/api/v1/properties';
 };

@@ -45,6 +45,10 @@ export type Workspace = {
      */
     dataId?: string;
     /**
+     * Only if the single binary has failed to renew its TLS certificate in time.
+     */
+    certificateExpiresAt?: string;
+    /**
      * Browsers can be told of new notifications by web push.
      */
     sendsPush?: boolean;
@@ -104,7 +108,7 @@ export type PasswordReset = {
     code: string;
     password: string;
     /**
-     * Also end the person's API tokens and public links, because somebody else may have made them.
+     * Also end the person's API tokens, webhooks and public links, because somebody else may have made them.
      */
     endTokensAndLinks?: boolean;
     /**
@@ -943,6 +947,11 @@ export type LinkedNote = {
     threads?: Array<LinkedThread>;
     navigation?: LinkNavigation;
     id?: string;
+    /**
+     * Present and true if the team no longer uses the note.
+     */
+    retired?: boolean;
+    replacement?: NoteRef;
     /**
      * The text in the format that `render` names.
      */

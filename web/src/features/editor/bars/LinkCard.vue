@@ -8,10 +8,13 @@ import { useAttempt } from '@/ui/attempt'
 import { saveFile } from '@/ui/file'
 import IconButton from '@/ui/IconButton.vue'
 import { handleKey } from '@/ui/inputMethod'
+import { markdown } from '@/lib/markdown/render'
 import { destination } from '@/lib/paste/links'
+import { pdfType, viewPdf } from '@/lib/viewer/open'
 import { fileAt } from '../../files/link'
+import { whyNotSearchable } from '../../files/searchable'
 import { useFiles } from '../../files/store'
-import { linkAt } from '../marks/links'
+import { linkAt, type LinkPlace } from '../marks/links'
 import { writesMarkdown } from '../repair/edit'
 
 /** The address of the link at the cursor: to read, to change and to open. */
@@ -31,18 +34,28 @@ const address = ref(stored.value)
 watch(stored, (now) => (address.value = now))
 
 /** What people leave out: example.org is https://example.org. */
-const complete = (text: string) => (/^(?:[a-z][a-z\d+.-]*:|[/#])/i.test(text) ? text : `https://${text}`)
+function complete(text: string): string {
+  if (markdown.validateLink(text)) return text
+  if (/^[^\s/:@]+@[^\s/:@]+$/.test(text)) return `mailto:${text}`
+  if (/^[^\s/:]+:\d+(?:[/?#]|$)/.test(text)) return `http://${text}` // a host with a port
+  return /^[\p{L}\d][\p{L}\d.-]*(?:[/?#]|$)/u.test(text) ? `https://${text}` : text
+}
 
 function change() {
   const { state } = props.editor
   const place = linkAt(state)
   const text = address.value.trim()
-  if (place && text && complete(text) !== addressIn(state))
-    props.editor.dispatch({
-      changes: { ...place.address, insert: destination(complete(text)) },
-      userEvent: 'input',
-      annotations: writesMarkdown,
-    })
+  if (!place || !text || complete(text) === addressIn(state)) return
+  if (!markdown.validateLink(complete(text))) return keepAsText(place, text)
+  const changes = { ...place.address, insert: destination(complete(text)) }
+  props.editor.dispatch({ changes, userEvent: 'input', annotations: writesMarkdown })
+}
+/** An address that cannot be a link stands behind the words. */
+function keepAsText({ from, words }: LinkPlace, text: string) {
+  const { editor } = props
+  remove()
+  editor.dispatch({ selection: { anchor: from + words.length } })
+  editor.dispatch(editor.state.replaceSelection(words ? ` (${text})` : text), { userEvent: 'input.paste.text' })
 }
 /** The cursor goes behind the link, to write on. */
 function finish() {
@@ -70,14 +83,17 @@ function remove() {
   props.editor.focus()
 }
 
-/** A file has no page of its own, so it is saved. */
+/** A file has no page of its own. A PDF opens in the viewer, and any other is saved. */
 function openFile(event: MouseEvent) {
   const file = fileAt(address.value)
   if (!file) return
   event.preventDefault()
-  const name = linkAt(props.editor.state)!.words
-  void attempt(async () => saveFile(await files.read(file.id), name))
+  void attempt(async () => {
+    const content = await files.read(file.id)
+    return content.type === pdfType ? viewPdf(content) : saveFile(content)
+  })
 }
+const notSearchable = computed(() => whyNotSearchable(fileAt(stored.value)?.id ?? ''))
 
 // A new link has no address yet.
 onMounted(() => {
@@ -92,7 +108,7 @@ onMounted(() => {
     role="group"
     :aria-label="$t('editor.link.label')"
     :class="[
-      'mt-1 flex w-80 max-w-[90vw] items-center gap-1',
+      'mt-1 flex w-80 max-w-[90vw] flex-wrap items-center gap-1',
       'rounded-lg border border-line bg-raised p-1 font-sans shadow-float',
     ]"
   >
@@ -108,7 +124,7 @@ onMounted(() => {
       @keydown.esc.stop="handleKey($event, cancel)"
     />
     <a
-      v-if="/^(?:https?:|mailto:|tel:|#|\/(?!\/))/i.test(address)"
+      v-if="markdown.validateLink(address)"
       :href="address.startsWith('/') ? base + address : address"
       :target="address.startsWith('#') ? undefined : '_blank'"
       rel="noopener noreferrer"
@@ -124,5 +140,6 @@ onMounted(() => {
     <IconButton :label="$t('editor.link.remove')" @click="remove"
       ><Unlink class="size-4.5" aria-hidden="true"
     /></IconButton>
+    <p v-if="notSearchable" class="w-full px-2 text-s text-muted">{{ notSearchable }}</p>
   </div>
 </template>

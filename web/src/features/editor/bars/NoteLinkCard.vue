@@ -6,7 +6,7 @@ import { computed, ref, watch } from 'vue'
 import IconButton from '@/ui/IconButton.vue'
 import { handleKey } from '@/ui/inputMethod'
 import { useNames } from '@/data/cache/names'
-import { escaped } from '@/lib/markdown/links'
+import { markdownOfText } from '@/lib/markdown/text'
 import { plain } from '@/lib/markdown/plain'
 import { linkAt } from '../marks/links'
 import { writesMarkdown } from '../repair/edit'
@@ -21,7 +21,7 @@ const chosen = computed(() => {
 })
 const text = ref(chosen.value)
 watch(chosen, (now) => (text.value = now))
-const shown = () => escaped(text.value.trim() || (name.value?.present ?? ''))
+const shown = () => markdownOfText(text.value.trim() || (name.value?.present ?? ''), 'link')
 
 function change() {
   const place = linkAt(props.editor.state)

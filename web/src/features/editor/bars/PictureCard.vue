@@ -2,8 +2,10 @@
 import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
+import AppButton from '@/ui/AppButton.vue'
 import { handleKey } from '@/ui/inputMethod'
-import { changePicture, minWidth, selectedPicture } from '../format/picture'
+import { isDrawingAt } from '../clipboard/drawing'
+import { changePicture, editsDrawing, minWidth, selectedPicture } from '../format/picture'
 
 /** The description and width of the selected picture. It asks for an address only if there is none. */
 const props = defineProps<{ editor: EditorView; state: EditorState }>()
@@ -22,6 +24,16 @@ watch(
 watch(
   () => picture.value?.width,
   (now) => (width.value = Number(now) || ''),
+  { immediate: true },
+)
+
+const isDrawing = ref(false)
+watch(
+  () => picture.value?.address,
+  async (now) => {
+    isDrawing.value = false
+    if (now && (await isDrawingAt(now))) isDrawing.value = picture.value?.address === now
+  },
   { immediate: true },
 )
 
@@ -54,7 +66,8 @@ onMounted(() => addressField.value?.focus())
   <div
     role="group"
     :aria-label="$t('editor.picture.label')"
-    class="mt-1 flex w-96 max-w-[90vw] gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
+    class="mt-1 flex max-w-[90vw] gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
+    :class="isDrawing ? 'w-120' : 'w-96'"
     @keydown.esc.stop="handleKey($event, () => editor.focus())"
   >
     <input
@@ -89,6 +102,7 @@ onMounted(() => addressField.value?.focus())
           @keydown.enter="handleKey($event, () => finish(setWidth))"
         />
       </span>
+      <AppButton v-if="isDrawing" @click="state.facet(editsDrawing)()">{{ $t('drawing.edit') }}</AppButton>
     </template>
   </div>
 </template>

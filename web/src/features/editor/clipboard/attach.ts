@@ -1,13 +1,16 @@
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { computed, type Ref, ref, shallowRef } from 'vue'
+import { computed, inject, nextTick, type Ref, ref, shallowRef, watch, watchEffect } from 'vue'
 import { t } from '@/i18n'
 import { countLostMedia } from '@/lib/paste/media'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
 import { useLive } from '@/data/live/store'
+import { arrivalKey } from '../../files/arrival'
 import { hasCameraData } from '../../files/metadata'
 import { useFiles } from '../../files/store'
+import { nodeAround } from '../marks/blocks'
+import { indentAt } from '../marks/prefix'
 import { prefixAt } from '../marks/read'
 import { writesMarkdown } from '../repair/edit'
 import { ownCopy } from './content'
@@ -15,6 +18,8 @@ import { ownCopy } from './content'
 interface Attachments {
   extension: Extension
   take(chosen: File[]): void
+  /** Adds a file without a link to it, and returns the Markdown for one. */
+  add(file: File): Promise<string>
   /** The photos that were added without their place and camera data, until the editor closes. */
   stripped: Readonly<Ref<{ id: string; file: File }[]>>
   /** Replaces one of them by the photo as it was chosen. */
@@ -49,7 +54,8 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     if (!session.id && live.state !== 'live') return notices.fail(t('files.newNote'))
     for (const file of chosen) {
       const { id, markdown } = await files.add(file, note(), false)
-      void hasCameraData(file).then((has) => has && (stripped.value = [...stripped.value, { id, file }]), () => undefined)
+      const offerMetadata = (has: boolean) => has && (stripped.value = [...stripped.value, { id, file }])
+      void hasCameraData(file).then(offerMetadata, () => undefined)
       if (!markdown.startsWith('!')) linked.value.push({ id, name: file.name })
       insertFile(editor, markdown, chosen.length > 1)
     }
@@ -57,13 +63,39 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
   }
   const take = (chosen: File[]) => void insert(chosen)
 
+  /** Others would see a gap until the file has arrived, so this gives it a moment. */
+  async function add(file: File): Promise<string> {
+    const patience = 2_000
+    const { id, markdown } = await files.add(file, note(), false)
+    let stop = () => {}
+    await new Promise((done) => {
+      stop = watch(() => files.progress.has(id), done)
+      setTimeout(done, live.state === 'live' ? patience : 0)
+    })
+    stop()
+    return markdown
+  }
+
+  const arrival = inject(arrivalKey)!
+  watchEffect(async () => {
+    if (!arrival.value) return
+    const { files, point, isInText } = arrival.value
+    await nextTick() // until a new editor is mounted
+    arrival.value = undefined
+    const editor = view()
+    const anchor = point ? editor?.posAtCoords(point, false) : editor?.state.selection.main.to
+    if (!isInText && anchor !== undefined) editor!.dispatch({ selection: { anchor } })
+    take(files)
+  })
+
   async function keepMetadata(id: string) {
     const photo = stripped.value.find((one) => one.id === id)
     stripped.value = stripped.value.filter((one) => one !== photo)
     const editor = view()
     if (!photo || !editor?.state.doc.toString().includes(id)) return
     const original = await files.add(photo.file, note(), true)
-    const changes = [...editor.state.doc.toString().matchAll(new RegExp(id, 'g'))].map(({ index }) => ({ from: index, to: index + id.length, insert: original.id }))
+    const places = [...editor.state.doc.toString().matchAll(new RegExp(id, 'g'))]
+    const changes = places.map(({ index }) => ({ from: index, to: index + id.length, insert: original.id }))
     editor.dispatch({ changes, userEvent: 'input', annotations: writesMarkdown })
     editor.focus()
     notices.show(t('files.keepsMetadata', { name: photo.file.name }))
@@ -77,43 +109,39 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
 
   return {
     take,
+    add,
     stripped,
     keepMetadata,
     unsent,
-    extension: [takeFiles(take), reportLostMedia(notices.fail)],
+    extension: reportLostMedia(notices.fail),
   }
 }
 
-/** Inserts the link to a file. A picture has a line of its own, and so has each of several files. */
-export function insertFile(view: EditorView, markdown: string, isOneOfSeveral: boolean): void {
-  const { state } = view
-  const { from } = state.selection.main
-  const { to: start, containers } = prefixAt(state, from)
-  const isPicture = markdown.startsWith('!')
-  const gap = containers.length ? '\n' : '\n\n'
-  const before = isPicture && state.sliceDoc(start, from).trim() ? gap : ''
-  const after = isPicture || isOneOfSeveral ? '\n' : ''
-  view.dispatch(state.replaceSelection(before + markdown + after), { scrollIntoView: true, userEvent: 'input.paste' })
+/** In code or a formula, a link would be text. So the cursor moves to a new line below that. */
+function leaveCode(view: EditorView): void {
+  const code = nodeAround(view.state, view.state.selection.main.from, /^(?:FencedCode|CodeBlock|Formula)$/, 0)
+  if (!code) return
+  const insert = `\n${indentAt(view.state, code.from)}`
+  view.dispatch({
+    changes: { from: code.to, insert },
+    selection: { anchor: code.to + insert.length },
+    userEvent: 'input.block',
+    annotations: writesMarkdown,
+  })
 }
 
-/** Takes files that are pasted, or dropped where they belong. */
-function takeFiles(take: (files: File[]) => void): Extension {
-  return EditorView.domEventHandlers({
-    paste({ clipboardData }, view) {
-      const files = [...(clipboardData?.files ?? [])]
-      // Word processors add a picture of copied text. A copied picture comes with a bare <img>.
-      if (!files.length || clipboardData!.getData('text/plain') || view.state.readOnly) return false
-      take(files)
-      return true
-    },
-    drop(event, view) {
-      const files = [...(event.dataTransfer?.files ?? [])]
-      if (!files.length || view.state.readOnly) return false
-      view.dispatch({ selection: { anchor: view.posAtCoords({ x: event.clientX, y: event.clientY }, false) } })
-      take(files)
-      return true
-    },
-  })
+/** Inserts the link to a file. Outside tables, a picture has a line of its own, and so has each of several files. */
+export function insertFile(view: EditorView, markdown: string, isOneOfSeveral: boolean): void {
+  leaveCode(view)
+  const { state } = view
+  const { from, to } = state.selection.main
+  const { to: start, containers, block } = prefixAt(state, from)
+  const hasOwnLine = markdown.startsWith('!') && block !== 'table'
+  const gap = containers.length ? '\n' : '\n\n'
+  const spaceBeside = (at: number) => (/[\p{L}\d[)]/u.test(state.sliceDoc(at, at + 1)) ? ' ' : '')
+  const before = !state.sliceDoc(start, from).trim() ? '' : hasOwnLine ? gap : spaceBeside(from - 1)
+  const after = hasOwnLine || isOneOfSeveral ? '\n' : spaceBeside(to)
+  view.dispatch(state.replaceSelection(before + markdown + after), { scrollIntoView: true, userEvent: 'input.paste' })
 }
 
 /** Reports the pictures and players that a pasted text arrives without. Other handlers insert the text. */

@@ -1,11 +1,11 @@
 // Reads what is pasted or dropped, whatever the place.
 import { Text } from '@codemirror/state'
+import { inCell, markdownOfText, markdownTable } from '@/lib/markdown/text'
 import { fenced } from '@/lib/paste/code'
 import { markdownOf } from '@/lib/paste/convert'
 import { asClearMarkdown, cellsIn } from '@/lib/paste/plain'
 import { parse } from '../marks/blocks'
 import { cellsOf } from '../marks/cells'
-import { literalMarkdown } from '../repair/escapes'
 
 export interface Content {
   text: string
@@ -51,7 +51,7 @@ export function formattedContent(data: DataTransfer): Content | undefined {
   const { text, cells } = plainContent(data)
   const own = html.includes(ownCopy) && ownContent(html, text)
   if (own) return own
-  if (!html && cells && cells.length > 1) return { text, cells, markdown: tableOf(cells) }
+  if (!html && cells && cells.length > 1) return { text, cells, markdown: markdownTable(cells) }
   // Visual Studio Code copies its colours as HTML; people want the plain text.
   if (!html || data.getData('vscode-editor-data') || html.includes('--vscode-')) return undefined
   if (codeStyle.test(html)) return { text, markdown: /\n./.test(text) ? fenced(text.trimEnd()) : undefined }
@@ -87,12 +87,7 @@ function withSpaces(markdown: string, text: string): string {
   return space(text[0], firstChild?.name) + markdown + space(text.at(-1), lastChild?.name)
 }
 
-/** No block begins in a cell, as none does behind a letter. */
-function literalCell(text: string): string {
-  const lines = text.trim().replace(/^/gm, 'x ')
-  return literalMarkdown(lines).replace(/^x /gm, '').replaceAll('|', '\\|').replaceAll('\n', '<br>')
-}
-
+const literalCell = (text: string) => inCell(markdownOfText(text.trim(), 'line'))
 const literalCells = (text: string) => cellsIn(text)?.map((row) => row.map(literalCell))
 
 /** A table of one column is converted to lines. */
@@ -100,11 +95,6 @@ function columnOf(html: string, text: string): string[][] | undefined {
   const height = html.match(/<tr[\s>]/gi)?.length ?? 0
   const cells = height > 1 ? literalCells(text) : undefined
   return cells?.length === height ? cells : undefined
-}
-
-function tableOf(rows: string[][]): string {
-  const [head, ...rest] = rows.map((row) => `| ${row.join(' | ')} |`)
-  return [head, `|${' --- |'.repeat(rows[0]!.length)}`, ...rest].join('\n')
 }
 
 /** The cells of Markdown that is one table. */

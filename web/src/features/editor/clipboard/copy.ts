@@ -3,9 +3,9 @@ import { EditorView, ViewPlugin } from '@codemirror/view'
 import { addressOf } from '@/api/base'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { fenced } from '@/lib/paste/code'
+import { markdownOfText } from '@/lib/markdown/text'
 import { nameFiles, unfold } from '../../reader/still'
 import { prefixAt } from '../marks/read'
-import { literalMarkdown } from '../repair/escapes'
 import { hidesMarks } from '../repair/typing'
 import { selectedCells } from './cells'
 import { ownCopy } from './content'
@@ -40,7 +40,7 @@ export function writeSelection(state: EditorState, data: DataTransfer): void {
   const excerpt = excerptOf(state, main)
   const info = fence?.getChild('CodeInfo')
   const blocks = isCode ? fenced(excerpt, info ? state.sliceDoc(info.from, info.to) : '') : excerpt
-  const markdown = isCode && !excerpt.includes('\n') ? literalMarkdown(excerpt) : blocks
+  const markdown = isCode && !excerpt.includes('\n') ? markdownOfText(excerpt) : blocks
   const text = hidesMarks(state) ? plainTextOf(state, main) : state.sliceDoc(main.from, main.to)
   const { cells, skipped } = selectedCells(state, main)
 

@@ -1,8 +1,10 @@
 // Fits what is pasted to its place: plain words into code, cells into cells, and lines into items.
 import type { EditorState, TransactionSpec } from '@codemirror/state'
+import { markdownOfText } from '@/lib/markdown/text'
 import { markdownOfCell } from '@/lib/paste/convert'
 import { nodeAround, parse } from '../marks/blocks'
 import { marksOfPairs, skip } from '../marks/cursor'
+import { linkAt } from '../marks/links'
 import { itemOf, successor } from '../marks/prefix'
 import { prefixAt, readMarks } from '../marks/read'
 import { covers } from '../marks/span'
@@ -10,7 +12,6 @@ import { tableAt } from '../marks/tables'
 import { VisibleText } from '../marks/visible'
 import { isBeforeDate } from '../repair/date'
 import { andThen, type Repair, writesMarkdown } from '../repair/edit'
-import { literalMarkdown } from '../repair/escapes'
 import { repair } from '../repair/repair'
 import { fillCells } from './cells'
 import type { Content } from './content'
@@ -33,11 +34,13 @@ export function fitted(state: EditorState, content: Content): TransactionSpec {
   if (isInTable && cells && main.to <= table.to) return repaired(fillCells(state, table, content))
   const code = codeAround(state)
   if (code) return asText(state, code === 'block' ? text : linesOf(text).join(' '))
+  const isLineWithAddress = markdown === undefined && !/[\n\t]/.test(text) && /https?:\/\//i.test(text)
+  if (isLineWithAddress && !linkAt(state)) return asMarkdown(state, markdownOfText(text))
   if (isInTable) return intoCell(state, content)
   const items = intoItems(state, content)
   if (items) return repaired(items)
   if (markdown === undefined && !text.includes('\n')) return asText(state, text)
-  return asMarkdown(state, markdown ?? literalMarkdown(text))
+  return asMarkdown(state, markdown ?? markdownOfText(text))
 }
 
 const asText = (state: EditorState, text: string) => ({
@@ -86,7 +89,7 @@ function intoItems(state: EditorState, { text, markdown }: Content): Repair | un
   const { from, to } = state.selection.main
   const prefix = prefixAt(state, from)
   if (!itemOf(prefix) || from < prefix.to || !(markdown ?? text).includes('\n')) return undefined
-  const source = markdown ?? literalMarkdown(text.replace(/\n\s*/g, '\n\n').replace(/^[ \t]+/, ' '))
+  const source = markdown ?? markdownOfText(text.replace(/\n\s*/g, '\n\n').replace(/^[ \t]+/, ' '))
   if (!source.trim() || !isOnlyLines(source)) return undefined
   const lines = linesOf(source)
   if (source.startsWith('\n') && from > prefix.to) lines.unshift('')

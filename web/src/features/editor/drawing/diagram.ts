@@ -17,13 +17,13 @@ class Diagram extends WidgetType {
     const [block, code] = [document.createElement('pre'), document.createElement('code')]
     code.textContent = this.source
     block.append(code)
-    block.tabIndex = 0 // a wide diagram scrolls sideways
+    block.tabIndex = 0 // its source may scroll sideways
     holder.append(block)
     if (!showDiagram(code)) void drawDiagrams([code]).then(() => view.requestMeasure())
     return holder
   }
-  override ignoreEvent() {
-    return false
+  override ignoreEvent({ target }: Event) {
+    return (target as Element).closest('button') !== null
   }
 }
 

@@ -1,9 +1,12 @@
 import { noteAt } from '@/lib/markdown/named'
 import type { Draw } from './canvas'
+import { embed } from './embed'
 import { Rendered } from './rendered'
 
 /** The whole address of a note shows its title, unless the cursor is at it. */
-const bare: Draw = ({ node, from, to }, canvas) => {
+const bare: Draw = (place, canvas) => {
+  const { node, from, to } = place
+  embed(place, canvas)
   const source = canvas.state.sliceDoc(from, to)
   if (!noteAt(source.replace(/^<|>$/g, '')) || /Link|Image|Autolink/.test(node.parent!.name) || canvas.touches(from, to)) return
   canvas.replace(from, to, new Rendered(source, 'nw-named'))
@@ -19,5 +22,5 @@ const angles: Draw = (place, canvas) => {
   canvas.hide(to - 1, to)
 }
 
-/** Addresses without words. They open for editing at the cursor. */
-export const links: Record<string, Draw> = { Autolink: angles, URL: bare }
+/** Addresses without words open for editing at the cursor. */
+export const links: Record<string, Draw> = { Autolink: angles, URL: bare, Link: embed }

@@ -1,7 +1,7 @@
 // A picture is an object: a click selects it, and its handles change its width.
 import { type EditorView, ViewPlugin } from '@codemirror/view'
 import { t } from '@/i18n'
-import { changePicture, minWidth, pictureAt, selectedPicture } from '../format/picture'
+import { changePicture, editsDrawing, minWidth, pictureAt, selectedPicture } from '../format/picture'
 import { Rendered } from './rendered'
 
 export class Picture extends Rendered {
@@ -23,6 +23,7 @@ export class Picture extends Rendered {
       view.dispatch({ selection: { anchor: picture.from, head: picture.to }, userEvent: 'select.pointer' })
       view.focus()
     }
+    holder.ondblclick = () => view.state.facet(editsDrawing)()
     return holder
   }
   override ignoreEvent(): boolean {

@@ -63,6 +63,17 @@ export const theme = EditorView.theme({
   '.nw-picture:has([data-width$="%"])': { width: '100%' },
   '.nw-picture img': { display: 'inline-block', verticalAlign: 'top' },
   '.nw-picture ::selection': { backgroundColor: 'transparent' },
+  '.nw-embed-switch': {
+    marginInlineStart: '0.5rem',
+    padding: '0.125rem 0.5rem',
+    border: '1px solid var(--line)',
+    borderRadius: '6px',
+    color: 'var(--text-muted)',
+    font: 'var(--text-s) var(--font-sans)',
+  },
+  '.nw-embed-switch::before': { content: 'attr(aria-label)' },
+  '.nw-embed[data-hint]::after': { content: '" " attr(data-hint)', color: 'var(--text-muted)', fontSize: '0.875rem' },
+  '.nw-embed > .embed': { display: 'inline-block', width: '100%' },
   '.nw-no-picture': { padding: '0.5rem 0.875rem', border: '1px dashed var(--control)', borderRadius: '6px' },
   '.nw-no-picture::before': { content: 'attr(data-hint) " "', color: 'var(--text-muted)' },
   '&:focus-within .nw-selected': { outline: '2px solid var(--accent)', borderRadius: '6px' },
@@ -116,7 +127,7 @@ export const theme = EditorView.theme({
   '.cm-content :is(.cm-line, .nw-quoted).nw-callout-last': { paddingBottom: '0.5rem', borderEndEndRadius: '6px' },
   '.cm-content .cm-line.nw-whole.nw-code': { padding: '0', backgroundColor: 'transparent' },
   // Not blocks: there would be an empty line above and below.
-  '.nw-diagram, .nw-view, .formula-block': { display: 'inline-block', width: '100%', verticalAlign: 'top' },
+  '.nw-diagram, .nw-view-place, .formula-block': { display: 'inline-block', width: '100%', verticalAlign: 'top' },
   '.formula-block': { contain: 'inline-size' }, // a wide one scrolls, and does not widen the note
   '.nw-footnote': { color: 'var(--text-muted)', fontSize: '0.9375rem' },
   '.nw-footnote-mark': { fontSize: '0.75em', lineHeight: '0', verticalAlign: 'super', color: 'var(--accent)' },

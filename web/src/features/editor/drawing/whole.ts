@@ -3,7 +3,7 @@ import { searchPanelOpen } from '@codemirror/search'
 import { type ChangeSet, type EditorState, type Extension, type Range, StateEffect, StateField, type Text } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
-import { viewLanguage } from '@/lib/markdown/view'
+import { twinsAt, viewLanguage } from '@/lib/markdown/view'
 import type { DrawWhole } from './canvas'
 import { diagram } from './diagram'
 import { longFormula } from './formula'
@@ -78,7 +78,11 @@ function find(state: EditorState, signs: readonly number[]): Range<Decoration>[]
       if (widget) found.set(node.from, Decoration.replace({ widget }).range(node.from, node.to))
     }
   }
-  return [...found.values()]
+  const all = [...found.values()].sort((a, b) => a.from - b.from)
+  const views = all.map(({ value }): unknown => value.spec.widget).filter((widget) => widget instanceof ViewWidget)
+  const settings = views.map(({ source }) => source)
+  for (const [at, view] of views.entries()) view.twins = twinsAt(settings, at)
+  return all
 }
 
 function shown(wholes: Omit<Wholes, 'drawn'>, state: EditorState): Wholes {

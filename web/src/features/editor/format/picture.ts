@@ -1,5 +1,5 @@
 // Reads and changes a picture. One with a width is an <img> tag, because Markdown has no size.
-import type { EditorState } from '@codemirror/state'
+import { type EditorState, Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { linkTo } from '@/lib/markdown/links'
 import { markdown } from '@/lib/markdown/render'
@@ -11,6 +11,9 @@ import { writesMarkdown } from '../repair/edit'
 
 /** In pixels. */
 export const minWidth = 48
+
+/** Opens the selected picture in Excalidraw, if it is a drawing. */
+export const editsDrawing = Facet.define<() => void, () => void>({ combine: ([own = () => undefined]) => own })
 
 export interface PictureAttributes {
   address: string

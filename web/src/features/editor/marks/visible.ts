@@ -108,6 +108,14 @@ export class VisibleText {
     return { from, to: last.name ? last.to : last.from + end - last.offset }
   }
 
+  /** Some characters, with the rest of a mention that they begin or end in. */
+  whole(start: number, end: number): { start: number; end: number } {
+    const mentionAround = (offset: number) =>
+      this.runsOf(offset, offset).find((run) => run.name && run.offset < offset && offset < this.offsetAt(run.to))
+    const last = mentionAround(end)
+    return { start: mentionAround(start)?.offset ?? start, end: last ? this.offsetAt(last.to) : end }
+  }
+
   /** Whether these characters are only text, and no mention, picture, border of a cell or the like. */
   isText(start: number, end: number): boolean {
     return this.runsOf(start, end).every(({ name }) => !name || /Escape|Entity|LineBreak/.test(name))

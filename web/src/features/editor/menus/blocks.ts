@@ -7,8 +7,10 @@ import {
 } from '@codemirror/autocomplete'
 import type { EditorView } from '@codemirror/view'
 import {
+  AppWindow,
   AtSign,
   Calendar,
+  CalendarDays,
   Code,
   Heading1,
   Heading2,
@@ -23,6 +25,7 @@ import {
   ListTodo,
   Minus,
   Paperclip,
+  PencilRuler,
   Quote,
   Sigma,
   SquareKanban,
@@ -37,8 +40,11 @@ import { type AppTexts, locale, t } from '@/i18n'
 import { fold } from '@/ui/fold'
 import { withRegion } from '@/i18n/region'
 import { translate } from '@/i18n/catalog'
-import { fencedView, newBoard, newTable } from '@/lib/properties/template'
+import { embedTitle } from '@/lib/markdown/embeds'
+import { fencedView, newBoard, newCalendar, newTable } from '@/lib/properties/template'
 import { nodeAround } from '../marks/blocks'
+import { continuation, indentAt, partOf } from '../marks/prefix'
+import { prefixAt } from '../marks/read'
 import { writesMarkdown } from '../repair/edit'
 import { emptyTable } from '../table/commands'
 import type { Illustrated } from './optionParts'
@@ -67,9 +73,16 @@ export const kindIcons = {
   quote: Quote,
 }
 
-function blocks(chooseFiles: () => void, footnote: string): Record<(typeof groups)[number], Block[]> {
+/** What the menu opens outside of the editor. */
+export interface Dialogs {
+  files?(): void
+  drawing?(): void
+}
+
+function blocks(dialogs: Dialogs, footnote: string): Record<(typeof groups)[number], Block[]> {
   const columns = [t('editor.samples.toDo'), t('editor.samples.doing'), t('editor.samples.done')]
   const board = newBoard(t('editor.blocks.board'), t('editor.samples.property'), columns)
+  const calendar = newCalendar(t('editor.blocks.calendar'), t('noteView.date'))
   return {
     text: [
       { name: 'heading', icon: Heading2, shortcut: '##', text: '## ‸' },
@@ -81,13 +94,16 @@ function blocks(chooseFiles: () => void, footnote: string): Record<(typeof group
       { name: 'quote', icon: Quote, shortcut: '>', text: '> ‸' },
     ],
     files: [
-      { name: 'upload', icon: Paperclip, text: '‸', then: chooseFiles },
+      { name: 'upload', icon: Paperclip, text: '‸', then: dialogs.files },
       { name: 'picture', icon: Image, shortcut: '![]()', text: '![](‸https://‸)' },
+      { name: 'drawing', icon: PencilRuler, text: '‸', then: dialogs.drawing },
+      { name: 'embed', icon: AppWindow, text: `[${t('editor.blocks.embed')}](‸https://‸ "${embedTitle}")` },
     ],
     blocks: [
       { name: 'table', icon: Table, shortcut: '| |', text: emptyTable().replace('|  |', '| ‸ |') + '\n' },
       { name: 'notes', icon: TableProperties, text: `${fencedView(newTable(t('editor.blocks.table')))}\n‸` },
       { name: 'board', icon: SquareKanban, text: `${fencedView(board)}\n‸` },
+      { name: 'calendar', icon: CalendarDays, text: `${fencedView(calendar)}\n‸` },
       { name: 'callout', icon: Info, shortcut: '> [!tip]', text: '> [!tip]\n> ‸' },
       {
         name: 'fold',
@@ -144,13 +160,16 @@ function matchOf(name: Block['name'], typed: string): number {
   return Number(names.includes(wanted)) + Number(names.some((one) => one.startsWith(wanted)))
 }
 
-/** Offers blocks after a slash on an empty line. */
-export function blockCompletion(chooseFiles: () => void) {
+/** Offers blocks after a slash on an empty line, also in an item or a quote. */
+export function blockCompletion(dialogs: Dialogs) {
   return (context: CompletionContext): CompletionResult | null => {
-    const { from, text } = context.state.doc.lineAt(context.pos)
-    if (!/^\/[\p{L}\d\s-]*$/u.test(text) || text.length > context.pos - from) return null
+    const prefix = prefixAt(context.state, context.pos)
+    const { to: from, line } = prefix
+    const text = context.state.sliceDoc(from, line.to)
+    if (prefix.block !== 'text' || partOf(prefix, 'heading')) return null
+    if (!/^\/[\p{L}\d\s-]*$/u.test(text) || context.pos < line.to) return null
     const typed = text.slice(1)
-    const all = blocks(chooseFiles, freeFootnote(context.state.doc.toString()))
+    const all = blocks(dialogs, freeFootnote(context.state.doc.toString()))
     const options = groups
       .flatMap((group) => all[group].map((block) => ({ ...block, group })))
       .filter(({ name }) => matchOf(name, typed) > 0)
@@ -161,7 +180,9 @@ export function blockCompletion(chooseFiles: () => void) {
         icon,
         shortcut,
         apply(view, completion, start, end) {
-          insertBlock(view, completion, start - 1, end, text)
+          // A block takes the place of an empty item. Words and files go into it.
+          const item = group === 'text' || group === 'blocks' ? partOf(prefix, 'item') : undefined
+          insertBlock(view, completion, start - 1 - (item ? prefix.to - item.from : 0), end, text)
           then?.(view)
         },
       }))
@@ -169,17 +190,18 @@ export function blockCompletion(chooseFiles: () => void) {
   }
 }
 
-function insertBlock(view: EditorView, completion: Completion, from: number, to: number, content: string): void {
-  const [start, end] = [content.indexOf('‸'), content.lastIndexOf('‸')]
+function insertBlock(view: EditorView, completion: Completion, from: number, to: number, block: string): void {
+  const { state } = view
+  const prefix = prefixAt(state, to)
+  const indent = from < prefix.to ? indentAt(state, from) : continuation(state, prefix)
   // Directly below text, a table would belong to it, and a line would make it a heading.
-  const gap =
-    /^[|`>-]/.test(content) && !/^- /.test(content) && from > 1 && view.state.sliceDoc(from - 2, from) !== '\n\n'
-      ? '\n'
-      : ''
-  const at = from + gap.length
+  const isBelowText = prefix.line.from > 0 && /[^\s>]/.test(state.doc.lineAt(prefix.line.from - 1).text)
+  const gap = isBelowText && /^(?:[|`>]|---)/.test(block) ? '\n' : ''
+  const content = (gap + block).replaceAll('\n', `\n${indent}`)
+  const [start, end] = [content.indexOf('‸'), content.lastIndexOf('‸')]
   view.dispatch({
-    changes: { from, to, insert: gap + content.replaceAll('‸', '') },
-    selection: { anchor: at + start, head: at + Math.max(start, end - 1) },
+    changes: { from, to, insert: content.replaceAll('‸', '') },
+    selection: { anchor: from + start, head: from + Math.max(start, end - 1) },
     scrollIntoView: true,
     userEvent: 'input.complete',
     annotations: [pickedCompletion.of(completion), writesMarkdown],

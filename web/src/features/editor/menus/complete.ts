@@ -12,11 +12,22 @@ import type { EditorView } from '@codemirror/view'
 import { randomUUID } from '@/api/random'
 import { t } from '@/i18n'
 import { mentionAddress, mentionLink, noteLink } from '@/lib/markdown/links'
-import type { Mentionable } from '../../comments/mentions'
 import { taskAt } from '../marks/tasks'
 import { dueCompletion } from './due'
 import { emojiCompletion } from './emoji'
 import { optionParts } from './optionParts'
+
+/** Somebody who can be mentioned. */
+export interface Mentionable {
+  id: string
+  name: string
+  /** All members of a group. */
+  group?: boolean
+  /** Does not see the note. */
+  outside?: boolean
+  /** Sees the note, and cannot edit it. */
+  readOnly?: boolean
+}
 
 export interface Sources {
   /** People and groups of whose name a part begins so. */
@@ -43,7 +54,7 @@ export function linkCompletion(sources: Sources): Extension {
 /** Offers people after an @, notes after two opening brackets, emoji after a colon, and a date after /due. */
 export function completionSources(sources: Sources): CompletionSource[] {
   async function people(context: CompletionContext): Promise<CompletionResult | null> {
-    const typed = context.matchBefore(/[@＠][^\s@＠]*$/)
+    const typed = context.matchBefore(/[@＠](?:[^\s@＠\]]+ )?[^\s@＠\]]*$(?<! )/)
     if (!typed || isCode(context)) return null
     if (ofAddress.test(context.state.sliceDoc(Math.max(0, typed.from - 1), typed.from))) return null
     const assigns = taskAt(context.state, context.pos) !== undefined

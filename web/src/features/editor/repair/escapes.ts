@@ -102,37 +102,3 @@ export function withoutStaleEscapes(draft: Draft, at: number): Draft {
   const bare = setEscaped(draft, same.slice(last.text === '_' ? -2 : -1), false)
   return lookAlike(piecesOf(bare.text), bare.pieces) ? bare : draft
 }
-
-/** The places in a line where a backslash keeps a block from beginning. */
-const blockStart = [
-  /(?<=^[ \t]*)(?=>|(?:#{1,6}|[-+*])(?:\s|$)|```|~~~|<\/?(?:details|summary)|\[.*\]:|\[[ x/-]\] )/i,
-  /(?<=^[ \t]*\d{1,9})(?=[.)](?:\s|$))/,
-  /(?<=^[ \t|:]*)(?=-[-|: \t]*$)/,
-  /(?<=^[ \t]*)(?==+\s*$|[*_][*_ \t]{2,}$)/,
-]
-
-/** In characters: how much of a line tells whether it begins a block. */
-const blockReach = 200
-
-/** Markdown that reads as this text. */
-export function literalMarkdown(text: string): string {
-  return text.replace(/^[ \t]*\S.*(?:\n[ \t]*\S.*)*/gm, (lines) => {
-    // Indentation would make the paragraph code.
-    const paragraph = lines.replace(/^(?: {4}| *\t)[ \t]*/, (indent) =>
-      indent.replaceAll('\t', '    ').replaceAll(' ', '\u00a0'),
-    )
-    const starts = new Set<number>()
-    for (const { 0: line, index } of paragraph.matchAll(/.+/g)) {
-      const at = Math.max(...blockStart.map((start) => line.slice(0, blockReach).search(start)))
-      if (at >= 0) starts.add(index + at)
-    }
-    if (!starts.size && !signs.test(paragraph)) return paragraph
-    const pieces = characters(paragraph, 0)
-    const draft = setEscaped(
-      draftOf(paragraph, pieces),
-      pieces.filter(({ from }) => starts.has(from)),
-      true,
-    )
-    return withEscapes(draft, { from: 0, to: paragraph.length }).text
-  })
-}

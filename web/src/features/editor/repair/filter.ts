@@ -10,6 +10,7 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 import { nodeAround } from '../marks/blocks'
+import { linkOnLeaving } from './address'
 import { composition, isComposing } from './composition'
 import { andThen, change, type Edit, editsOf, type Repair, writesMarkdown } from './edit'
 import { repair } from './repair'
@@ -96,4 +97,4 @@ function move(state: EditorState, edits: Edit[]): Repair {
   return andThen(state, { ...cut, stored: undefined }, (next) => repair(next, { ...drop, from: at, to: at }))
 }
 
-export const editFilter: Extension = [typing, composition, EditorState.transactionFilter.of(filter)]
+export const editFilter: Extension = [typing, composition, linkOnLeaving, EditorState.transactionFilter.of(filter)]

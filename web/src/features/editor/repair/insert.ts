@@ -1,6 +1,7 @@
 // Inserts text at a position. Blocks are pasted as blocks, and code stays inside its fences.
 import type { ChangeSpec, EditorState } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
+import { markdownOfText } from '@/lib/markdown/text'
 import { parse } from '../marks/blocks'
 import { marksOfPairs, skip } from '../marks/cursor'
 import { formats } from '../marks/pieces'
@@ -9,7 +10,6 @@ import { type Marks, type Prefix, prefixAt, readMarks } from '../marks/read'
 import { isInside } from '../marks/span'
 import { tableNode } from '../marks/tables'
 import { andThen, change, type Edit, isLiteral, type Repair } from './edit'
-import { literalMarkdown } from './escapes'
 import { maxParagraph } from './words/paragraph'
 import { replaceWords } from './words/replace'
 import { splitWords } from './words/split'
@@ -37,7 +37,7 @@ export function insertAt(state: EditorState, edit: Edit): Repair {
   if (edit.gesture === 'paste') return paste(state, marks, prefix, edit)
   if (!isLiteral(edit)) return insertWords(state, marks, edit)
   if (!insert.includes('\n') && insert.length <= maxParagraph) return replaceWords(state, edit)
-  const escaped = { ...edit, insert: literalMarkdown(insert) }
+  const escaped = { ...edit, insert: markdownOfText(insert) }
   if (edit.gesture === 'type') return splitWords(state, escaped)
   return paste(state, marks, prefix, { ...escaped, gesture: 'paste' })
 }
@@ -56,7 +56,7 @@ function insertInCell(state: EditorState, edit: Edit, convert: (text: string) =>
     return andThen(state, space, (next) => insertInCell(next, edit, convert))
   }
   if (!/[|\n]/.test(insert)) return replaceWords(state, edit)
-  const markdown = formatsAt(state, from) & formats.code ? insert : literalMarkdown(insert)
+  const markdown = formatsAt(state, from) & formats.code ? insert : markdownOfText(insert, 'line')
   return replaceWords(state, { ...edit, insert: convert(markdown), gesture: 'complete' })
 }
 

@@ -34,7 +34,16 @@ export function keepLines(state: EditorState, edit: Edit, repair: Repair): Repai
     const fix = next.changes(fixes)
     return { changes: fix, cursor: fix.mapPos(cursor, -1) }
   })
-  return keepLinesBelow(state, keepLastLine(state, edit, edited), isDeletion)
+  const numbered = isDeletion && !beginsLate(state, old) ? andThen(state, edited, beginWithOne) : edited
+  return keepLinesBelow(state, keepLastLine(state, edit, numbered), isDeletion)
+}
+
+/** A deletion can make a later item the first of its list. */
+function beginWithOne(state: EditorState, cursor: number): Repair | undefined {
+  const prefix = prefixAt(state, cursor)
+  if (!beginsLate(state, prefix)) return undefined
+  const { from, to } = partOf(prefix, 'item')!
+  return change(state, { from, to, insert: state.sliceDoc(from, to).replace(/\d+/, '1') }, cursor)
 }
 
 /** A deletion across a wall joins no lines, so the text behind it may begin a line now. */

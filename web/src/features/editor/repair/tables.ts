@@ -2,6 +2,7 @@
 // A new line in a cell is a `<br>`, and text below a table does not become its last row. A table
 // that is selected as a whole can be deleted.
 import { EditorState } from '@codemirror/state'
+import { inCell } from '@/lib/markdown/text'
 import { treeUpTo } from '../marks/blocks'
 import type { Cell } from '../marks/cells'
 import type { Span } from '../marks/span'
@@ -22,8 +23,6 @@ function spanOf(state: EditorState, { from, close }: Cell): Span {
   const space = state.sliceDoc(close - 1, close) === ' ' ? 1 : 0
   return { from, to: Math.max(from, close - space) }
 }
-
-const inCell = (text: string) => text.replace(/\n/g, '<br>').replace(/\\.|\|/g, (sign) => (sign === '|' ? '\\|' : sign))
 
 /** Where text can be inserted that somebody wants to have here, and how it must look there. */
 export function placeFor(state: EditorState, at: number): { at: number; convert(text: string): string } {

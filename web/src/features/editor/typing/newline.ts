@@ -100,6 +100,10 @@ function changeBlock(state: EditorState, marks: Marks, prefix: Prefix, at: numbe
     return { changes, cursor: at - 1 + indent.length }
   }
   const last = parts.at(-1)
+  // An empty further line of an item, such as the one below a new picture, becomes the next item.
+  const above = line.from && isEmpty(prefix) && !partOf(prefix, 'item') && prefixAt(state, line.from - 1, marks)
+  if (above && itemOf(above) && !isEmpty(above) && line.text === continuation(state, above))
+    return change(state, { from: line.from - 1, to: line.to, insert: `\n${successor(state, above, false)}` }, line.to)
   if (isEmpty(prefix))
     return last && last.kind !== 'callout' ? leaveBlock(state, prefix) : leaveWalls(state, marks, prefix)
   const isPlain = (!last || last.kind === 'quote') && !nodeAround(state, line.to, /Heading\d$/)
@@ -108,10 +112,10 @@ function changeBlock(state: EditorState, marks: Marks, prefix: Prefix, at: numbe
   // At the start of its text, the whole block moves down.
   const item = partOf(prefix, 'item')
   const start = last?.kind === 'callout' ? parts.at(-2)!.from : prefix.to
-  const above = item
+  const added = item
     ? state.sliceDoc(line.from, item.to) + (partOf(prefix, 'task') ? '[ ] ' : '')
     : indentAt(state, start).trimEnd()
-  return change(state, { from: line.from, insert: `${above}\n` }, at)
+  return change(state, { from: line.from, insert: `${added}\n` }, at)
 }
 
 /** An empty item, quote or heading becomes a line of text, apart from the list or quote above it. */

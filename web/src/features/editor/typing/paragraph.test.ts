@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { changeBullets, setHeading } from '../format/lines'
 import { sortAscending } from '../table/sort'
 import { TestEditor } from '../testing'
@@ -31,18 +31,23 @@ table('Enter begins a paragraph, and Shift Enter a line', [
   ['a«\n\n»b', 'x', 'ax‸b'],
   ['«a\n\n»b', 'x', 'x‸\n\nb'],
   ['‸', 'price $$⏎b', 'price $$\n\nb‸'],
+  ['‸', 'Home | About⏎a-|-b⏎c', 'Home | About\n\na-|-b\n\nc‸'],
   ['a«b»c', '⏎', 'a\n\n‸c'],
   ['a‸', '⏎⏎', 'a\n\n\n‸'],
   ['a‸b', '⏎Ⓩ', 'a‸b'],
 ])
 
 table('other blocks keep one line break', [
-  ['‸', 'a | b⏎1 | 2', 'a | b\n1 | 2‸'],
+  ['‸', '| a | b⏎| 1 | 2', '| a | b\n| 1 | 2‸'],
   ['> a‸', '⏎b', '> a\n> b‸'],
   ['[^1]: a‸', '⏎b', '[^1]: a\nb‸'],
   ['<details>\n\na‸\n\n</details>', '⏎b', '<details>\n\na\nb‸\n\n</details>'],
   ['‸', '| a | b |⏎|-|-|', '| a | b |\n|-|-|‸'],
   ['1. a\n   ![](/files/1)‸', '⏎b', '1. a\n   ![](/files/1)\n2. b‸'],
+  ['1. a\n   ![](/files/1)\n   ‸', '⏎b', '1. a\n   ![](/files/1)\n2. b‸'],
+  ['1. a\n   ![](/files/1)\n   ‸\n2. c', '⏎b', '1. a\n   ![](/files/1)\n2. b‸\n3. c'],
+  ['- a\n  - [ ] b\n    ![](/files/1)\n    ‸', '⏎c', '- a\n  - [ ] b\n    ![](/files/1)\n  - [ ] c‸'],
+  ['> 1. a‸', '↵⏎b', '> 1. a\n> 2. b‸'],
 ])
 
 table('one press joins two paragraphs, or deletes an empty one', [
@@ -69,9 +74,24 @@ table('the arrows pass a gap, unless only it has room for a paragraph', [
 table('a typed address becomes a link', [
   ['‸', 'www.a.org, b', '[www.a.org](https://www.a.org), b‸'],
   ['‸', 'www.a.orh ⌫⌫g ', '[www.a.org](https://www.a.org) ‸'],
+  ['‸', 'See https://a.org/b_c_ now', 'See <https://a.org/b_c_> now‸'],
+  ['‸', 'https://a.org/{b d', '<https://a.org/{b> d‸'],
+  ['‸', 'https://a.org/b_(c), d', 'https://a.org/b_(c), d‸'],
+  ['‸', '(https://a.org/b_). ', '(<https://a.org/b_>). ‸'],
   ['‸', 'www.a.org/b⏎', '[www.a.org/b](https://www.a.org/b)\n\n‸'],
+  ['‸\n\nb', 'www.a.org→', '[www.a.org](https://www.a.org)\n\n‸b'],
+  ['‸', '"www.a.org" ', '"[www.a.org](https://www.a.org)" ‸'],
+  ['‸', 'Ⓑwww.a.org b', '**[www.a.org](https://www.a.org) b‸**'],
+  ['‸', 'a.www.a.org ', 'a.www.a.org ‸'],
   ['`‸x`', '→ www.a.org ', '`x www.a.org ‸`'],
 ])
+
+it('a typed address becomes a link when the editor loses the focus', () => {
+  const one = editor('‸').type('www.a.org')
+  vi.spyOn(document, 'hasFocus').mockReturnValueOnce(true)
+  one.view.contentDOM.blur()
+  expect(one.text).toBe('[www.a.org](https://www.a.org)')
+})
 
 it('pasting a picture into a further line of a step leaves it in the list', () => {
   expect(editor('1. a‸').type('↵').paste('![](/files/1)').type('⏎b').text).toBe('1. a\n   ![](/files/1)\n2. b')

@@ -19,5 +19,5 @@ function isUnfinished(before: string): boolean {
   const line = before.slice(before.lastIndexOf('\n') + 1)
   const formula = /^\\?\$\\?\$(?:(?!\$\\?\$)[^])*(\$\\?\$)?/gm
   const isInFormula = [...before.matchAll(formula)].some(([, closing]) => !closing)
-  return /^\[\^[^\s\]]+\]:/.test(before) || /^\s*\\?\|| \| |-\|-/.test(line) || isInFormula
+  return /^\[\^[^\s\]]+\]:/.test(before) || /^\s*\\?\|/.test(line) || isInFormula
 }

@@ -16,9 +16,15 @@ export function markDirections(body: HTMLElement): void {
     if (code.closest<HTMLElement>('[dir]')?.dir === 'rtl' && directionOf(code.textContent) === 'ltr') isolate(code)
   }
   const walker = document.createTreeWalker(body, NodeFilter.SHOW_TEXT)
-  const texts: Text[] = []
-  while (walker.nextNode()) texts.push(walker.currentNode as Text)
-  for (const text of texts) if (!text.parentElement!.closest('.formula')) markOpposite(text)
+  const blocks = new Map<HTMLElement, Text[]>()
+  while (walker.nextNode()) {
+    const text = walker.currentNode as Text
+    if (text.parentElement!.closest('.formula')) continue
+    const block = text.parentElement!.closest<HTMLElement>('[dir], section')!
+    if (!blocks.has(block)) blocks.set(block, [])
+    blocks.get(block)!.push(text)
+  }
+  for (const [{ dir }, texts] of blocks) markOpposite(texts, dir === 'rtl' ? 'ltr' : 'rtl')
 }
 
 // Word follows the direction of a run. LibreOffice ignores it, and follows only these marks.
@@ -44,23 +50,33 @@ function isolate(code: HTMLElement): void {
   before.after(spanOf(code), rightToLeft)
 }
 
-function markOpposite(text: Text): void {
-  const opposite = text.parentElement!.closest<HTMLElement>('[dir]')?.dir === 'rtl' ? 'ltr' : 'rtl'
-  for (const { start, end } of stretchesOf(text.data, opposite).reverse()) {
-    text.splitText(end)
-    const span = document.createElement('span')
-    span.dir = opposite
-    span.append(text.splitText(start))
-    text.after(span)
+/** Marks the words of a block that run in a direction. Formats may divide them into several nodes. */
+function markOpposite(texts: Text[], direction: 'ltr' | 'rtl'): void {
+  const all = texts.map(({ data }) => data).join('')
+  const stretches = stretchesOf(all, direction)
+  let offset = all.length
+  for (const text of texts.reverse()) {
+    offset -= text.length
+    while (stretches.length && stretches.at(-1)!.end > offset) {
+      const { start, end } = stretches.at(-1)!
+      if (start >= offset + text.length) break
+      text.splitText(Math.min(end - offset, text.length))
+      const words = text.splitText(Math.max(start - offset, 0))
+      const span = Object.assign(document.createElement('span'), { dir: direction })
+      words.replaceWith(span)
+      if (words.data !== rightToLeft) span.append(words) // the marks around code would reverse the words beside it
+      if (start < offset) break
+      stretches.pop()
+    }
   }
 }
 
-/** Finds the words that run in a direction, together with the signs between them. */
+/** Finds the words that run in a direction, together with the signs between them and the numbers behind them. */
 function stretchesOf(text: string, direction: 'ltr' | 'rtl') {
   const stretches: { start: number; end: number }[] = []
   let isInside = false
-  for (const { 0: letter, index } of text.matchAll(/\p{L}[\p{M}\p{N}]*/gu)) {
-    const fits = directionOf(letter) === direction
+  for (const { 0: letter, index } of text.matchAll(/[\p{L}\p{N}][\p{M}\p{N}]*/gu)) {
+    const fits: boolean = /^\p{N}/u.test(letter) ? isInside : directionOf(letter) === direction
     if (fits && !isInside) stretches.push({ start: index, end: index })
     if (fits) stretches.at(-1)!.end = index + letter.length
     isInside = fits

@@ -150,6 +150,17 @@ it('marks the paragraphs and the words that run from right to left', async () =>
   expect(runs.map(({ textContent }) => textContent)).toEqual(['שלום ', ' סוף', 'עם עברית'])
 })
 
+it.each([
+  ['שלום big **bold** world סוף', 'big bold world'],
+  ['- שלום *a*, [b](https://x.example) 11 סוף', 'a, b 11'],
+  ['שלום run `ls` now סוף', 'run \u200els\u200e now'],
+  ['In עם **עברית** too', 'In  too'],
+])('keeps the order of the words in %j across formats', async (body, fromLeft) => {
+  const { text } = await exported(body)
+  const runs = all(text, 'w:r').filter((run) => !all(run, 'w:rtl').length)
+  expect(runs.map(({ textContent }) => textContent).join('')).toBe(fromLeft)
+})
+
 it('puts the bar of a quote on the side where its text begins', async () => {
   const { parts, lines } = await exported('> ציטוט\n\n> [!tip] שם\n> טקסט')
   const names = ['Quote-rtl', 'CalloutTitle-tip-rtl', 'Callout-tip-rtl']

@@ -14,7 +14,7 @@ it('gives an exported view its folder filter, its names and its links back', asy
     'Our team.md': exported('Our team', 'Text'),
   })
   const { body } = workspace.notes.find(({ title }) => title === 'Roadmap')!
-  const linked = read('view').replace(/\/n\/[0-]+1/, 'note:Our team')
+  const linked = read('view').replace(/\/n\/[0-]+1/g, 'note:Our team')
   expect(body).toBe(linked.replace(/\/n\/[0-]+2/, 'note:undefined')) // the workspace does not have that note
   expect(report).toEqual([])
 })

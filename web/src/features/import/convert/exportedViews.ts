@@ -5,6 +5,7 @@ import { withoutPrefix } from './formats/exported'
 import { type Link, linkAt } from './links'
 
 const childrenFilter = /this\.file\.path == file\.folder \+ ["']\.md["']/g
+const sourceFilter = /file\.(?:inFolder\(|folder *==) *["']\[\]\(/
 /** Its path begins in the folder of the note's children. */
 const noteLink = /\]\(\.\.\/([^\s()]+\.md)\)/g
 
@@ -16,6 +17,7 @@ export function restoreViews(body: string, replace: (link: Link) => string | und
   }
   return replaceViews(body, (view) => {
     const scoped = view.replace(childrenFilter, scope)
-    return scoped === view ? view : scoped.replace(noteLink, relinked).replace(/\w+/g, withoutPrefix)
+    const isOurs = scoped !== view || sourceFilter.test(view)
+    return isOurs ? scoped.replace(noteLink, relinked).replace(/\w+/g, withoutPrefix) : view
   })
 }

@@ -1,4 +1,4 @@
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import type { Value } from '@/lib/properties/value'
 import { type Found, paragraphs } from './note'
 import { withProperties } from './properties'

@@ -33,7 +33,8 @@ import { withCommentNotes } from './threads'
 import type { Source } from '../read/source'
 
 /** Whether a file may hold notes. Others are attached to the notes that link to them. */
-export const holdsNotes = ({ path }: Source): boolean => /^(?:mdx?|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path)) && !unknownKind(path)
+export const holdsNotes = ({ path }: Source): boolean =>
+  /^(?:mdx?|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path)) && !unknownKind(path)
 
 export const isPlainCsv = (path: string): boolean => endingOf(path) === 'csv' && !notionIdOf(path)
 
@@ -69,9 +70,11 @@ export async function* notesIn(source: Source, folders: Folders): AsyncGenerator
   const found = await noteIn(source, folders)
   if (!found) return
   const read = await withTemplateTag(found, folders)
-  const note = withOutlineFields(await withDocmostFields(notionIdOf(source.path) ? asNotionPage(read) : read, folders), source, folders)
+  const page = notionIdOf(source.path) ? asNotionPage(read) : read
+  const note = withOutlineFields(await withDocmostFields(page, folders), source, folders)
   // The date of a copied file may be older than the one written in it.
-  const changedAt = note.createdAt && source.changedAt && note.createdAt > source.changedAt ? note.createdAt : source.changedAt
+  const { createdAt } = note
+  const changedAt = createdAt && source.changedAt && createdAt > source.changedAt ? createdAt : source.changedAt
   yield* withCommentNotes({ ...note, updatedAt: note.updatedAt ?? changedAt }).map(finished)
   for await (const row of rowsWithoutPage(note, folders)) yield dated(row)
 }
@@ -113,7 +116,10 @@ async function noteOfText(path: string, text: string, folders: Folders): Promise
       return (isNotionHtml(page) ? notionHtmlNote : isConfluence(page) ? confluenceNote : htmlNote)(path, page, folders)
     }
     case 'txt':
-      return (await appleNote(path, text, folders)) ?? { ...markdownNote(path, text), rank: Rank.document }
+      return (
+        (await appleNote(path, text, folders)) ??
+        { ...markdownNote(path, text, { isPlain: true }), rank: Rank.document }
+      )
     default:
       return (
         (await joplinNote(path, text, folders)) ??

@@ -1,7 +1,7 @@
 // The comments on a note of Noteworks. They are saved in the request that creates their note, so that no interruption
 // separates them. Those that do not fit into it get notes of their own.
 import type { ImportedThread } from '@/api/gen/note'
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import type { Found } from './note'
 
 /** A thread as an export has it. */

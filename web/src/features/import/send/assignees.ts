@@ -1,6 +1,6 @@
 import type { UserList } from '@/api/gen/user'
 import { linkTo } from '@/lib/markdown/links'
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import { taskLines } from '../convert/formats/tasks'
 
 /** Finds the accounts of the people to whom imported tasks are assigned. */

@@ -1,6 +1,6 @@
 import { namesOf } from '@/lib/markdown/headings'
 import { linkTo } from '@/lib/markdown/links'
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import { addressFor, markdownFor, type Shown } from '../../files/link'
 import { nameFor } from '../../files/name'
 import { sizeOfPicture } from '../../files/picture'

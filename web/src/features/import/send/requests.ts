@@ -4,7 +4,7 @@ import type { Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { type NewFile, upload } from '../../files/api'
 
-/** A server of 0.7.0 cannot save comments and pins together with their note. */
+/** The server does not know a field of the notes, such as the mark of a draft. */
 export const tooOld = 'server-too-old'
 
 /** The requests of an import. Each is repeated while the server is busy or down, for about two minutes. */

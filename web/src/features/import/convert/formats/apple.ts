@@ -1,4 +1,4 @@
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import { dateOf } from '../dates'
 import type { Folders } from '../../read/folders'
 import { type Found, paragraphs, Rank } from '../note'

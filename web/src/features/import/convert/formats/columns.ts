@@ -1,4 +1,6 @@
 // Makes properties of the columns of a table. A column gets a type only if each of its cells fits it.
+// Dates become ISO 8601; 04/05/2031 is one only if other cells show which number is the day. Notion's Yes and No, and
+// a spreadsheet's TRUE and FALSE, become checkboxes. Numbers and amounts stay as they are written.
 import { splitItems } from '@/lib/properties/cell'
 import type { Value } from '@/lib/properties/value'
 import { orderOf } from '../dates'

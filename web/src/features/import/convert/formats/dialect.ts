@@ -15,7 +15,7 @@ import { jsxAttributes } from './mdx'
 import { addressesIn, leftTags, withoutTags, withoutTheirMarks } from './tags'
 import { withEmptyItemsApart, withoutTasks } from './tasks'
 
-interface Read {
+export interface Read {
   body: string
   /** The `#tags` in the text. They stay there, too. */
   tags: string[]
@@ -32,6 +32,8 @@ interface Read {
 
 /** Obsidian's name of a paragraph, at its end or on a line of its own. `x ^2` is none. */
 const blockId = /(?:^|[ \t])\^((?=[\d-]*[a-z]|\d{6})[a-z\d-]{3,})[ \t]*$/gim
+/** What follows the `#` of a colour, which is no tag. Words such as `facade` are none. */
+const colour = /^(?=.*\d|(.)\1)(?:[\da-f]{6}|[\da-f]{8}|[0f]{3})$/i
 /** Diagrams and Liquid's raw text, in which the marks of comments are none. */
 const literal = /^:::+ *mermaid[^]*?^:::|<(?:div|pre) class="mermaid">[^]*?<\/(?:div|pre)>|\{%-? *raw[^]*?endraw *-?%\}/
 const liquidComment = /\{%-? *comment *-?%\}([^]*?)\{%-? *endcomment *-?%\}/
@@ -74,7 +76,8 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   if (anchors) text.replace(/(?<=\]\(#)[^\s()]+(?=\))/g, (part) => anchorFor(anchors, part) ?? part)
 
   const prose = text.text.replace(/\[\[[^[\]\n]*\]\]|\]\([^()\n]*\)|<[^<>\n]*>/g, '_')
-  const tags = prose.match(/(?<=(?:^|\s)#)[\p{N}_-]*\p{L}[\p{L}\p{M}\p{N}_/-]*/gu) ?? []
+  const named = prose.match(/(?<=(?:^|\s)#)[\p{N}_-]*\p{L}[\p{L}\p{M}\p{N}_/-]*/gu) ?? []
+  const tags = named.filter((name) => !colour.test(name))
   const converted = withoutContainers(text)
   const own = handbook ? withoutGaps(handbook === 'Wiki.js' ? converted : withJoinedLines(converted)) : converted
   const said = comments.filter(Boolean).map((comment) => text.shown(comment))

@@ -1,6 +1,13 @@
 // Handbooks that are folders of Markdown for a site generator or a wiki.
+//
+// The tree and its order come from SUMMARY.md (GitBook), `nav` (MkDocs), _Sidebar.md (GitHub), .order (Azure DevOps)
+// or the folders (Wiki.js). Docusaurus has sidebars.js unless it is computed, _category_.json, `sidebar_position` and
+// numbers before names. Pages that are not listed follow in their folders.
+//
+// An included file becomes a link to its note. A link also finds a page by its address on the site, and becomes text
+// if the page is not in the export. SUMMARY.md and _Sidebar.md stay notes if they have more than links to pages.
 import type { Token } from 'markdown-it'
-import { escaped } from '@/lib/markdown/links'
+import { linkTo } from '@/lib/markdown/links'
 import { markdown } from '@/lib/markdown/render'
 import { destination } from '@/lib/paste/links'
 import { Masked } from '@/lib/markdown/masked'
@@ -74,7 +81,8 @@ function gollumLink(inside: string): string {
   const [first = '', ...others] = inside.split(/\\?\|/).map((part) => part.trim())
   if (/\.(?:png|jpe?g|gif|svg|webp)(?:\?.*)?$/i.test(first) && !others.some(hasScheme)) {
     const option = (name: string) => new RegExp(`(?:^|[|,]) *${name} *= *([^|,]+)`).exec(others.join('|'))?.[1]
-    return `![${escaped(option('alt') ?? others.find((one) => !one.includes('=')) ?? nameOf(first))}](${destination(first)})${option('width') ? `{width=${option('width')}}` : ''}`
+    const description = option('alt') ?? others.find((one) => !one.includes('=')) ?? nameOf(first)
+    return `!${linkTo(description, destination(first))}${option('width') ? `{width=${option('width')}}` : ''}`
   }
   const target = others.at(-1) ?? first
   return `[${first}](${destination(hasScheme(target) ? target : target.replaceAll(' ', '-'))})`

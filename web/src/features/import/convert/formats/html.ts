@@ -1,3 +1,4 @@
+import { markdownOfText } from '@/lib/markdown/text'
 import { formula, texOf } from '@/lib/paste/blocks'
 import { unwrap } from '@/lib/paste/dom'
 import { namesOf } from '@/lib/markdown/headings'
@@ -65,7 +66,8 @@ export async function bodyOf(
   const body = await converted(page)
   if (body !== undefined) return { body: withAddresses(body), attachments, losses, anchors, seen }
   const lines = seen.text.split('\n').flatMap((line) => line.replace(/\s+/g, ' ').trim() || [])
-  return { body: lines.join('\n\n').replace(/[!-/:-@[-`{-~]/g, '\\$&'), attachments, losses: [...losses, { why: 'partly', cause: 'onlyText' }] }
+  const text = markdownOfText(lines.join('\n\n'))
+  return { body: text, attachments, losses: [...losses, { why: 'partly', cause: 'onlyText' }] }
 }
 
 /** Links inside a page lead to ids, and those in a note to the names of headings. Returns these by the ids. */

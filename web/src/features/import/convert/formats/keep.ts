@@ -1,5 +1,5 @@
 import { linkTo } from '@/lib/markdown/links'
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import { destination } from '@/lib/paste/links'
 import { dateOf } from '../dates'
 import { type Folders, tryRead } from '../../read/folders'

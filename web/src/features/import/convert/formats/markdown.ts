@@ -1,10 +1,12 @@
+import { markdownOfText } from '@/lib/markdown/text'
+import { asClearMarkdown } from '@/lib/paste/plain'
 import { outlineOf } from '@/lib/markdown/headings'
 import { oneLine } from '@/lib/markdown/plain'
 import { dateOf, hasOrder } from '../dates'
 import { type Found, paragraphs, Rank } from '../note'
 import { type Discussion, threadOf } from '../threads'
 import { around, folderOf, nameIn, nameOf, notionIdOf, plainly, stemOf } from '../../read/paths'
-import { commonMarkdown } from './dialect'
+import { commonMarkdown, type Read } from './dialect'
 import { blockOf, type Exported, splitExported } from './exported'
 import { FrontMatter, textsOf } from './frontMatter'
 import { type Handbook, handbookMarkdown, settings, withoutNumber } from './handbook'
@@ -26,10 +28,19 @@ interface Options {
   /** Which heading at the start of the text is the title. Default: one that says the same as the name. */
   headingIsTitle?: 'any' | 'only'
   handbook?: Handbook
+  /** The text behind the front matter is read as if it were pasted. */
+  isPlain?: boolean
+}
+
+/** Plain text stays whole. If it has what other programs hide, it is not for visitors. */
+function withoutDialect(body: string, { tags, isDraft, hiddenComments }: Read): Read {
+  const seen = { text: body, addresses: [], isSource: true }
+  return { body, tags, blocks: {}, attachments: [], losses: [], seen, isDraft: hiddenComments ? true : isDraft }
 }
 
 /** Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks, a handbook or anybody. */
-export function markdownNote(path: string, text: string, { name = nameIn(stemOf(path)), headingIsTitle, handbook }: Options = {}): Found {
+export function markdownNote(path: string, text: string, options: Options = {}): Found {
+  const { name = nameIn(stemOf(path)), headingIsTitle, handbook, isPlain } = options
   const ours = splitExported(text.replace(/^\uFEFF/, ''))
   const front = new FrontMatter(ours?.own ?? text)
   const id = front.has('id', 'created', 'updated') ? front.peek(textsOf, 'id')?.[0] : undefined
@@ -48,7 +59,8 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
 
   const ofPage = handbook ? pageFields(path, front) : { aliases: [] }
   const [line = '', tagsInLine = ''] = tagLine.exec(front.rest) ?? []
-  const rest = handbook ? handbookMarkdown(front.rest, handbook) : front.rest.replace(line, '')
+  const written = handbook ? handbookMarkdown(front.rest, handbook) : front.rest.replace(line, '')
+  const rest = isPlain ? (asClearMarkdown(written) ?? markdownOfText(written)) : written
   const { heading, below = '' } = splitHeading(rest)
   const isNotion = !!notionIdOf(path)
   const words = heading === undefined || /\]\(|\[\[|<img/.test(heading) ? '' : isNotion ? heading : plainText(heading.replace(/\{:? *[#.][^{}]*\}$/, ''))
@@ -58,7 +70,8 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
   const title = given || (isTitle ? words : name)
   const source = (isTitle ? below : rest).replace(/^\n+/, '')
   front.take((value) => beginsWith(source, value) || undefined, 'description')
-  const read = commonMarkdown(isNotion ? notionMarkdown(source) : source, handbook)
+  const common = commonMarkdown(isNotion ? notionMarkdown(source) : source, handbook)
+  const read = isPlain ? withoutDialect(source, common) : common
   const todo = todoIn(front, title)
   return {
     ...read,

@@ -1,5 +1,5 @@
 // The notes of a Notion database: one with a table view, and one below it for each row.
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText, markdownTable } from '@/lib/markdown/text'
 import { fencedView, viewLanguage } from '@/lib/properties/template'
 import { rowAlias } from '../../plan/addresses'
 import type { Folders } from '../../read/folders'
@@ -12,7 +12,6 @@ import { cellOfText, type NamedCells, notionDialect } from './notionCells'
 import { type Database, databaseAt } from './notionDatabase'
 import { ownTable, twinOf } from './notionFiles'
 import { rowNote, viewOf } from './rows'
-import { tableOf } from './table'
 
 /** Reads a CSV file. Beside its page as HTML, it is only a file. A linked view stays a plain table. */
 export async function notionTableNote(path: string, text: string, folders: Folders): Promise<Found | undefined> {
@@ -21,8 +20,8 @@ export async function notionTableNote(path: string, text: string, folders: Folde
   const database = await databaseAt(path, folders)
   if (database) return { ...note, isTable: true, body: fencedView(viewOf(database.names)), losses: database.losses }
   const markdownOf = (cell: string) =>
-    [cellOfText(cell, path, folders).value ?? markdownOfText(cell.trim())].flat().join(', ')
-  return { ...note, body: tableOf(filledRows(splitCsv(text, ',')).map((row) => row.map(markdownOf))) }
+    [cellOfText(cell, path, folders).value ?? markdownOfText(cell.trim(), 'line')].flat().join(', ')
+  return { ...note, body: markdownTable(filledRows(splitCsv(text, ',')).map((row) => row.map(markdownOf))) }
 }
 
 /** Puts a view in the place of the table in a database's page. */

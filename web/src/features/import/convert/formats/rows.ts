@@ -1,5 +1,5 @@
 // A table as a note with a view, and a note below it for each row.
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import { unguarded } from '@/lib/properties/cell'
 import { title as titleColumn } from '@/lib/properties/filter'
 import { isName } from '@/lib/properties/set'

@@ -3,7 +3,7 @@ import { today } from '@/lib/markdown/day'
 import { datesIn } from '@/lib/markdown/due'
 import { Masked } from '@/lib/markdown/masked'
 import { markdown } from '@/lib/markdown/render'
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import type { Found, Loss } from '../note'
 
 /** The marks of quotes and list items before the text of a line. */

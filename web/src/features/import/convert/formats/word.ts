@@ -1,6 +1,6 @@
 import type JSZip from 'jszip'
 import { asMarkdown } from '@/lib/paste/blocks'
-import { markdownOfText } from '@/lib/paste/convert'
+import { markdownOfText } from '@/lib/markdown/text'
 import { rename } from '@/lib/paste/dom'
 import { dateOf } from '../dates'
 import { type Found, type Loss, paragraphs, Rank } from '../note'

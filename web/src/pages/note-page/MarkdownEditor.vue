@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { ChangeSet } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { getCurrentInstance, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { getCurrentInstance, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import { cspNonce } from '@/ui/nonce'
@@ -11,52 +11,54 @@ import { useNames } from '@/data/cache/names'
 import type { EditSession } from '@/data/saving/session'
 import { useLive } from '@/data/live/store'
 import { useWriterName, writerOf } from '@/data/people/writer'
-import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
-import { useAnchors } from '../comments/anchors'
-import { decided } from '../comments/undoable'
-import { useNewThread } from '../comments/begin'
-import { useMentionable } from '../comments/mentionable'
-import { useThreads } from '../comments/queries'
-import SelectionButton from '../comments/SelectionButton.vue'
-import { newThread as draftId, useComments } from '../comments/store'
-import { isPending, useSuggested } from '../comments/suggestions'
-import AttachButton from '../files/AttachButton.vue'
-import { mountFiles, unmountFiles } from '../files/mount'
-import { useSettings } from '../layout/settings'
-import { usePlaces } from '../place/store'
-import { forgetNames, showNames } from '../reader/names'
-import { usePrint } from '../reader/print'
-import DueDialog from '../tasks/DueDialog.vue'
-import { useCreating } from '../tree/creating'
-import { showView } from '../views/mount'
-import { createBars } from './bars/bars'
-import EditorBars from './bars/EditorBars.vue'
-import { useAttachments } from './clipboard/attach'
-import { pasteNoteAddress } from './clipboard/paste'
-import { onBusy } from './collaboration/busy'
-import { type Commented, comments, markComments } from './collaboration/comments'
-import { CursorExchange } from './collaboration/exchange'
-import { HiddenBlock } from './collaboration/hiddenBlock'
-import { SharedText } from './collaboration/shared'
-import { textAbove } from './marks/withheld'
-import WithheldDialog from './collaboration/WithheldDialog.vue'
-import { showsView } from './drawing/view'
-import { createEditor, revealLine, showMarkdown } from './editor'
-import { resume, snapshotOf } from './history/snapshot'
-import { onUndoStop } from './history/undo'
-import { blockCompletion } from './menus/blocks'
-import { linkCompletion } from './menus/complete'
-import { duePicker, setDue } from './menus/due'
-import BlockHandle from './move/BlockHandle.vue'
-import { moveSection } from './move/commands'
-import { createHandle } from './move/handle'
-import { showHeading, usePage } from './page'
-import { showPassage } from './scrolling/passage'
-import { drawAt, focusOnScreen, heightOf, positionAt } from './scrolling/viewport'
-import { tableBorders } from './table/borders'
-import { showing } from './drawing/showing'
-import { phrases } from './phrases'
+import { useAnchors } from '@/features/comments/anchors'
+import { decided } from '@/features/comments/undoable'
+import { useNewThread } from '@/features/comments/begin'
+import { useMentionable } from '@/features/comments/mentionable'
+import { useThreads } from '@/features/comments/queries'
+import SelectionButton from '@/features/comments/SelectionButton.vue'
+import { newThread as draftId, useComments } from '@/features/comments/store'
+import { isPending, useSuggested } from '@/features/comments/suggestions'
+import DrawingDialog from '@/features/excalidraw/DrawingDialog.vue'
+import AttachButton from '@/features/files/AttachButton.vue'
+import { mountFiles, unmountFiles } from '@/features/files/mount'
+import { useSettings } from '@/features/layout/settings'
+import { usePlaces } from '@/features/place/store'
+import { forgetNames, showNames } from '@/features/reader/names'
+import { usePrint } from '@/features/reader/print'
+import DueDialog from '@/features/tasks/DueDialog.vue'
+import { useCreating } from '@/features/tree/creating'
+import { showView } from '@/features/views/mount'
+import { createBars } from '@/features/editor/bars/bars'
+import EditorBars from '@/features/editor/bars/EditorBars.vue'
+import { useAttachments } from '@/features/editor/clipboard/attach'
+import { pasteNoteAddress } from '@/features/editor/clipboard/paste'
+import { onBusy } from '@/features/editor/collaboration/busy'
+import { type Commented, comments, markComments } from '@/features/comments/marks'
+import { CursorExchange } from '@/features/editor/collaboration/exchange'
+import { HiddenBlock } from '@/features/editor/collaboration/hiddenBlock'
+import { SharedText } from '@/features/editor/collaboration/shared'
+import { textAbove } from '@/features/editor/marks/withheld'
+import WithheldDialog from '@/features/editor/collaboration/WithheldDialog.vue'
+import { showsView } from '@/features/editor/drawing/view'
+import { createEditor, revealLine, showMarkdown } from '@/features/editor/editor'
+import { resume, snapshotOf } from '@/features/editor/history/snapshot'
+import { onUndoStop } from '@/features/editor/history/undo'
+import { blockCompletion } from '@/features/editor/menus/blocks'
+import { linkCompletion } from '@/features/editor/menus/complete'
+import { duePicker, setDue } from '@/features/editor/menus/due'
+import BlockHandle from '@/features/editor/move/BlockHandle.vue'
+import { moveSection } from '@/features/editor/move/commands'
+import { createHandle } from '@/features/editor/move/handle'
+import { showHeading, usePage } from '@/features/editor/page'
+import { showPassage } from '@/features/editor/scrolling/passage'
+import { drawAt, focusOnScreen, heightOf, positionAt } from '@/features/editor/scrolling/viewport'
+import { tableBorders } from '@/features/editor/table/borders'
+import { showing } from '@/features/editor/drawing/showing'
+import { phrases } from '@/features/editor/phrases'
+import { useDrawings } from './drawings'
+import { useSessionView } from './view'
 
 const props = defineProps<{ session: EditSession; noteId?: string; note?: Note }>()
 const settings = useSettings()
@@ -64,7 +66,6 @@ const account = useSession()
 const nameOf = useWriterName()
 const live = useLive()
 const notices = useNotices()
-const { notes } = useRuntime()
 const { editors } = usePlaces().saved
 const host = useTemplateRef('host')
 const attach = useTemplateRef('attach')
@@ -90,19 +91,17 @@ const discussion = useComments()
 const threads = useThreads(() => props.noteId).data
 const anchors = useAnchors(props.session, () => threads.value, () => discussion.draftOf(props.noteId ?? ''))
 const newThread = useNewThread(() => props.session)
-const comment = (suggests: boolean) => newThread(view && inNote(view.state.selection.main), suggests)
+const comment = (suggests: boolean) =>
+  newThread(view && inNote(view.state.selection.main), suggests, settings.saved.markdown)
 const suggested = useSuggested(() => threads.value, anchors)
 
 const mentionable = useMentionable(() => props.noteId)
-async function notesWith(words: string) {
-  const { items } = await notes.list({ q: words || undefined, limit: 8 })
-  return items.filter(({ id, title }) => title && id !== props.noteId)
-}
 
 const names = useNames()
 const titleAt = (address: string) => names.want(address).then(() => names.at(address)?.present)
 
 const attachments = useAttachments(() => view, props.session)
+const drawings = useDrawings(() => view, props.session, attachments.add)
 const app = getCurrentInstance()!.appContext
 const asOnThePage = showing.of({
   show(content) {
@@ -115,8 +114,9 @@ const asOnThePage = showing.of({
   },
 })
 
-const owner = () => ({ id: props.noteId, canEdit: true })
-const views = showsView.of((element, source, change) => showView(element, { source, owner, change }, app))
+const shown = useSessionView(shallowRef(props.session))
+const owner = () => ({ id: props.noteId, canEdit: true, text: () => shown.value!.mine.body })
+const views = showsView.of((element, block) => showView(element, { ...block, owner }, app))
 
 const due = ref({ day: '', open: false })
 const chooseDue = (day: string) => view && setDue(view, day)
@@ -158,6 +158,7 @@ onMounted(() => {
       hidden.filter,
       textAbove.of(hidden.above),
       attachments.extension,
+      drawings.extension,
       asOnThePage,
       views,
       onUndoStop.of((direction) => notices.showOnce(t(`editor.stopped.${direction}`))),
@@ -170,12 +171,9 @@ onMounted(() => {
       comments({ open: discussion.open, begin: comment }),
       duePicker((day) => (due.value = { day, open: true })),
       linkCompletion({
-        people: mentionable.find,
-        mentioned: mentionable.offerShare,
-        outside: t('comments.noAccess'),
-        notes: notesWith,
+        ...mentionable,
         create: (id, title) => void creating.linked({ id, title, parentId: props.noteId }),
-        blocks: blockCompletion(() => attach.value?.open()),
+        blocks: blockCompletion({ files: () => attach.value?.open(), drawing: drawings.begin }),
       }),
     ],
     allows: withheld.value!.allows,
@@ -213,7 +211,11 @@ onMounted(() => {
   showHeading(editor)
   const stopWatching = [
     watch(() => settings.saved.markdown, switchTo),
-    watch(() => (live.state === 'live' ? live.present : []), (present) => exchange.setPresent(present), { immediate: true }),
+    watch(
+      () => (live.state === 'live' ? live.present : []),
+      (present) => exchange.setPresent(present),
+      { immediate: true },
+    ),
     watch(() => live.selections, (moved) => exchange.show(moved), { flush: 'sync' }),
     watch([anchors.news, () => discussion.active], () => shared.whenShown(markThreads), { immediate: true }),
     watch([anchors.news, () => discussion.wantsWords], () => shared.whenShown(() => showWords(editor)), {
@@ -252,7 +254,23 @@ defineExpose({
   <div ref="host" class="editor" />
   <EditorBars :bars="bars" :plain="settings.saved.markdown" />
   <BlockHandle v-if="!settings.saved.markdown" :handle="handle" />
-  <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
+  <AttachButton
+    ref="attach"
+    class="below-text"
+    :unsent="attachments.unsent.value"
+    :stripped="attachments.stripped.value"
+    @chosen="attachments.take"
+    @keep="attachments.keepMetadata"
+  />
+  <DrawingDialog
+    v-if="drawings.open.value"
+    :unsaved="drawings.open.value.elements"
+    :read="drawings.open.value.address ? drawings.read : undefined"
+    :save="drawings.save"
+    @changed="drawings.changed"
+    @closed="drawings.close"
+    @discarded="drawings.discard"
+  />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <DueDialog v-if="due.day" v-model:open="due.open" :day="due.day" @chosen="chooseDue" @closed="returnFocus" />
   <WithheldDialog

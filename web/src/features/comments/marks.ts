@@ -1,8 +1,8 @@
 import { type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, keymap, WidgetType } from '@codemirror/view'
-import '../../comments/suggested.css'
+import './suggested.css'
 import type { Words } from '@/lib/merging/words'
-import { insertedElement, type Suggested } from '../../comments/suggestions'
+import { insertedElement, type Suggested } from './suggestions'
 
 export interface Commented extends Words {
   thread: string

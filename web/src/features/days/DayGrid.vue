@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight } from '@lucide/vue'
 import { computed, nextTick, ref, useId, useTemplateRef } from 'vue'
-import { addDays, addMonths, formatDay, isDay, today } from '@/lib/markdown/day'
+import { addDays, addMonths, formatDay, isDay, sinceMonday, today } from '@/lib/markdown/day'
 import IconButton from '@/ui/IconButton.vue'
 
 /** A month in the app's language, which the browser's own picker ignores. */
@@ -11,7 +11,6 @@ const title = useId()
 const grid = useTemplateRef('grid')
 const cursor = ref(props.day ?? today())
 
-const sinceMonday = (day: string): number => (new Date(day).getUTCDay() + 6) % 7
 const month = computed(() => cursor.value.slice(0, 7))
 /** Always six, so that the buttons stay in their places. */
 const weeks = computed(() => {
