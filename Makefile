@@ -36,7 +36,7 @@ FUZZTIME ?= 60s
 # The packages that `make check` runs with the race detector: those that share memory between goroutines. The detector makes
 # tests several times slower, so the services' own tests get it only in `make test-all`.
 RACE ?= $(addprefix ./services/internal/,auth background balance/... event fairqueue httpserver inbox job) \
-	$(addprefix ./services/internal/,outbox pg rpc telemetry) \
+	$(addprefix ./services/internal/,outbox pg rpc) ./services/telemetry \
 	./services/gateway/... ./services/note/internal/groupcommit ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
 # The packages and flags of `make test-go`. The slowest come first, so that no processor is idle at the end.
 PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
@@ -185,7 +185,7 @@ PART_cluster := 'e2e E2E="-skip ^Test[A-S]"'
 .PHONY: check
 check: need-go need-npm ### All that a change must pass, in stages: linters, faults, the race detector, Chromium, all tests
 	@rm -rf '$(REPORTS)'
-	@$(stages) $(STAGES) $(ALSO)
+	@$(stages) $(STAGES) $(ALSO) || { node tools/report.mjs stories; exit 1; }
 	@$(say) 'all these stages passed'
 
 .PHONY: test-all
@@ -327,7 +327,8 @@ test-year: $(POSTGRES) ## A simulated year with a new seed: SEED=7 repeats one, 
 test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))
 test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ### The main stories in Chromium; writes screenshots: STORIES=looks, STORIES= for all
 	@$(say) 'web tests in Chromium'
-	@$(with_browser) npm run --prefix web --silent e2e -- $(STORIES:%=e2e/%.test.ts)
+	@$(with_browser) npm run --prefix web --silent e2e -- $(STORIES:%=e2e/%.test.ts) \
+		--reporter=default --reporter=json --outputFile='$(REPORTS)/stories.json'
 
 .PHONY: test-generated
 test-generated: ## Fail when generated code differs from what its sources make
@@ -351,7 +352,7 @@ lint-columns: ## ... only the length of new lines
 	@node tools/lint/columns.mjs fb75aaf0
 
 .PHONY: lint-api
-lint-api: $(TOOLS)/buf $(TOOLS)/oasdiff ## ... only the contracts, against all releases
+lint-api: $(TOOLS)/buf $(TOOLS)/oasdiff ## ... only the contracts, against the latest release
 	@$(say) 'lint: contracts'
 	@buf lint services/api
 	@tools/contract/breaking
@@ -433,7 +434,8 @@ helm-package: $(TOOLS)/helm ## The charts as archives into dist/charts
 .PHONY: images
 images: need-go need-npm web/dist/index.html ## Container images, without Docker, into dist/images: TAG=x IMAGES='user note' ARCH=arm64 PUSH=registry/team
 	@$(say) 'building images'
-	@cd tools/images && go run . -root ../.. -version '$(VERSION)' -tag '$(TAG)' -images '$(IMAGES)' -arch '$(ARCH)' -push '$(PUSH)'
+	@cd tools/images && go run . -root ../.. -version '$(VERSION)' -tag '$(TAG)' -images '$(IMAGES)' -arch '$(ARCH)' -push '$(PUSH)' \
+		$(if $(SOURCES),-source '$(SOURCES)')
 
 .PHONY: images-load
 images-load: images ## ... and load them into kind, or by another command: IMAGE_LOAD='ctr -n k8s.io images import'
@@ -447,7 +449,8 @@ include tools/make/cluster.mk tools/make/bench.mk
 GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference services/user/schema.sql services/note/schema.sql
 
 .PHONY: generate
-generate: generate-proto generate-openapi generate-web generate-crd generate-charts generate-schema ### Generate code from services/api and operator/api, and what charts share from charts/kit
+generate: generate-proto generate-openapi generate-web generate-crd generate-charts generate-schema
+generate: generate-reference ### Generate code, the charts' shared files and docs/reference from their sources
 
 .PHONY: generate-proto
 generate-proto: $(TOOLS)/buf $(TOOLS)/protoc-gen-go $(TOOLS)/protoc-gen-connect-go
@@ -468,6 +471,10 @@ generate-crd: $(TOOLS)/controller-gen
 .PHONY: generate-charts
 generate-charts: need-go
 	@go run ./tools/charts
+
+.PHONY: generate-reference
+generate-reference: need-go
+	@go run ./tools/reference
 
 .PHONY: generate-schema
 generate-schema: $(POSTGRES)

@@ -4,12 +4,13 @@
 //   count          prints the failures, and how many Go and web tests passed; fails if a skipped test is
 //                  not a long one
 //   failures RUN   prints each failed Go test of a run in a few lines, with the command that runs it alone
+//   stories        prints each failed story in Chromium in the same way
 //   tests TIER     prints a pattern for `go test -run` with the tests of a tier: `long` are those that -short
 //                  skipped or made smaller, and `timed` those that have a time limit
 //   packages TIER  prints their packages
 //   times          prints the duration of each step, and the ten slowest Go packages
 import { existsSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 
 /**
  * @typedef {object} TestEvent
@@ -97,19 +98,29 @@ function goFailures(run) {
   })
 }
 
-/** @param {WebRun} run */
-function webFailures(run) {
+/** @param {WebRun} run @param {(path: string, title?: string) => string} command that runs a file or a test alone */
+function webFailures(run, command) {
   return run.testResults
     .filter((file) => file.status === 'failed')
     .flatMap((file) => {
       const path = relative('web', file.name)
       const tests = file.assertionResults.filter((test) => test.status === 'failed')
-      if (tests.length === 0) return failure(path, [file.message], `make test-web VITEST=${path}`)
+      if (tests.length === 0) return failure(path, [file.message], command(path))
       return tests.map((test) => {
-        const message = test.failureMessages.join('\n').split('\n', 1)
-        return failure(test.title, message, `make test-web VITEST='${path} -t ${escapePattern(test.title)}'`)
+        const [message = '', ...rest] = test.failureMessages.join('\n').split('\n')
+        const place = rest.filter((line) => line.includes(path)).slice(0, 1)
+        return failure(test.title, [message, ...place], command(path, test.title))
       })
     })
+}
+
+/** @param {string} path @param {string} [title] */
+const unitCommand = (path, title) => `make test-web VITEST='${path}${title ? ` -t ${escapePattern(title)}` : ''}'`
+
+function stories() {
+  if (!existsSync(join(reports, 'stories.json'))) return ''
+  const command = (/** @type {string} */ path) => `make test-e2e STORIES=${basename(path, '.test.ts')}`
+  return firstOf(webFailures(JSON.parse(read('stories.json')), command)).join('\n')
 }
 
 /** @param {string[]} failures */
@@ -127,7 +138,7 @@ function count() {
   /** @type {WebRun} */
   const web = JSON.parse(read('web.json'))
   const passed = named('pass').length + web.numPassedTests
-  const failures = [...goFailures('short'), ...webFailures(web)]
+  const failures = [...goFailures('short'), ...webFailures(web, unitCommand)]
   const totals = `${passed} passed, ${failures.length} failed, ${named('skip').length} skipped`
   return [...firstOf(failures), totals].join('\n')
 }
@@ -147,6 +158,7 @@ const argument = process.argv[3] ?? ''
 /** @type {Record<string, () => string>} */
 const commands = {
   count,
+  stories,
   times,
   failures: () => firstOf(goFailures(argument)).join('\n'),
   tests: () => `^(${ofTier(argument, (event) => event.Test?.split('/')[0]).join('|')})$`,

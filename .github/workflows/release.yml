@@ -11,7 +11,7 @@ jobs:
     outputs:
       pushed: ${{ steps.release.outputs.pushed }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: The tag is the version
@@ -27,10 +27,11 @@ jobs:
         shell: bash # with pipefail
         run: |
           export DOWNLOADS="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+          export SOURCES="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME"
           make release PUSH="ghcr.io/${GITHUB_REPOSITORY,,}" | tee "$RUNNER_TEMP/log"
           pushed=$(jq -Rnc '[inputs | capture("^pushed (?<name>.+):[^:]+@(?<digest>.+)$")]' "$RUNNER_TEMP/log")
           echo "pushed=$pushed" >>"$GITHUB_OUTPUT"
-      - uses: actions/attest-build-provenance@v3
+      - uses: actions/attest@v4
         if: github.event.repository.visibility == 'public' # others need GitHub Enterprise Cloud for attestations
         with:
           subject-checksums: dist/release/SHA256SUMS
@@ -46,12 +47,19 @@ jobs:
     if: github.event.repository.visibility == 'public'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
-    permissions: {id-token: write, attestations: write}
+    permissions: {id-token: write, attestations: write, packages: write}
     strategy:
       matrix:
         include: ${{ fromJSON(needs.release.outputs.pushed) }}
     steps:
-      - uses: actions/attest-build-provenance@v3
+      - uses: docker/login-action@v4
         with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - uses: actions/attest@v4
+        with:
+          push-to-registry: true
+          create-storage-record: false # only organisations have them
           subject-name: ${{ matrix.name }}
           subject-digest: ${{ matrix.digest }}

@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/types"
-
-	"noteworks.dev/test/released"
 )
 
 // applyRendered renders the chart without the cluster, as Argo CD does, passes the result through a
@@ -55,23 +53,11 @@ func TestTheStackRunsWithTheIDsThatAClusterAssigns(t *testing.T) {
 	s.pair(t).continues(t, s)
 }
 
-// loadRelease builds the images of a release, loads them, and returns the folder of its charts.
-func (s *stack) loadRelease(t *testing.T, from released.Release) string {
-	t.Helper()
-	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, from.Commit))
-	return "dist/released/" + from.Commit + "/charts"
-}
-
-func TestAReleasedInstallationKeepsItsPasswordsAndNotesWithHelmAndWithout(t *testing.T) {
+func TestAnInstallationByHelmKeepsItsPasswordsAndNotesWithoutHelm(t *testing.T) {
 	s := ownStack(t)
-	chart := s.loadRelease(t, released.Of("0.5.0")) + "/noteworks"
-	_, err := s.helm(append([]string{"install", release, chart, "--wait"}, values()...)...)
+	_, err := s.helm(append([]string{"install", release, packed("noteworks"), "--wait"}, values()...)...)
 	must(t, err)
-	first, second := s.pair(t), s.pair(t)
-
-	s.keepsSecrets(t, func() { must(t, s.upgrade("--wait")) })
-	first.continues(t, s)
-
+	both := s.pair(t)
 	s.keepsSecrets(t, func() { s.applyRendered(t, "cat") })
-	second.continues(t, s)
+	both.continues(t, s)
 }

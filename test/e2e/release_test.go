@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -11,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
 	noteworks "noteworks.dev"
@@ -21,20 +21,12 @@ import (
 
 // It installs an operator, so it needs a cluster without another one: see e2e-upgrade in tools/make/cluster.mk.
 func TestAReleaseIsUpgradedByTheManualWhilePeopleType(t *testing.T) {
-	withoutIdentity := released.Of("0.4.0")
-	for _, from := range []released.Release{withoutIdentity, released.Last()} {
-		t.Run(from.Version, func(t *testing.T) { upgradeWhilePeopleType(t, from) })
-	}
-}
-
-func upgradeWhilePeopleType(t *testing.T, from released.Release) {
-	t.Helper()
 	p := ownPlatform(t)
-	charts := p.loadRelease(t, from)
+	p.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", p.root, released.Last().Commit))
+	charts := "dist/released/" + released.Last().Commit + "/charts"
 	operator := p.namespace + "/" + operatorRelease
 	p.shell(t, t.TempDir(), fmt.Sprintf(`helm install noteworks-crds %[1]s/noteworks-crds
 helm install noteworks %[1]s/noteworks --wait --values %[1]s/noteworks/values-dev.yaml --set user.rpc.callers.operator=%[2]s,note.rpc.callers.operator=%[2]s
-# With --wait, 0.4.0 waits for ever for its backup volume.
 helm install noteworks-operator %[1]s/noteworks-operator --values %[1]s/noteworks-operator/values-dev.yaml`,
 		charts, operator))
 	m := p.team(t)
@@ -43,11 +35,17 @@ helm install noteworks-operator %[1]s/noteworks-operator --values %[1]s/notework
 	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
 		m.apply(t, w)
 		m.ready(t, w, 3*time.Minute)
-		identities[w.Name] = cmp.Or(w.Status.DataID, "legacy-"+w.Status.WorkspaceID)
+		identities[w.Name] = w.Status.DataID
 	}
 	ann, note, _ := m.mainJob(t, shared)
 	gil, _, _ := m.mainJob(t, dedicated)
 	typing := p.shifts(t, 3)
+	database := func() string {
+		var pod corev1.Pod
+		must(t, m.api.Get(t.Context(), ctrl.ObjectKey{Namespace: m.ns, Name: "globex-nw-postgres-0"}, &pod))
+		return fmt.Sprint(pod.UID, " with ", pod.Status.ContainerStatuses[0].RestartCount, " restarts")
+	}
+	before := database()
 
 	p.shell(t, t.TempDir(), documented(t, p.root, "docs/operate/upgrade.md", "Three releases"))
 
@@ -64,15 +62,15 @@ helm install noteworks-operator %[1]s/noteworks-operator --values %[1]s/notework
 	})
 	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
 		m.ready(t, w, time.Minute)
-		// Pods of 0.4.0 respond until they have drained, and know no identity.
-		eventually(t, time.Minute, w.Name+" has the identity of released data", func(ctx context.Context) error {
-			err := m.api.Get(ctx, ctrl.ObjectKeyFromObject(w), w)
-			if err != nil || w.Status.DataID == identities[w.Name] {
-				return err
-			}
-			return fmt.Errorf("it is %q", w.Status.DataID)
-		})
+		if w.Status.DataID != identities[w.Name] {
+			t.Errorf("the identity of %s was %q, and is %q", w.Name, identities[w.Name], w.Status.DataID)
+		}
 	}
+	if after := database(); after != before {
+		t.Errorf("the dedicated PostgreSQL was the pod %s, and is %s", before, after)
+	}
+	p.shell(t, t.TempDir(),
+		`kubectl get crd noteworkspaces.noteworks.dev -o jsonpath='{.status.storedVersions}' | grep '"v1"'`)
 	if got, err := ann.Note(t.Context(), note.ID); err != nil || got.Body != note.Body {
 		t.Errorf("after the upgrade, the note is %+v: %v", got, err)
 	}

@@ -7,6 +7,11 @@
 //
 // It prints a table with one row for each fault, and the seed that repeats its random choices. If a
 // check failed, the exit code is 1.
+//
+// Two people write the same five notes and type into a sixth, a third reads, and a person without access tries to
+// read. Faults that last minutes run beside each other, each on its own stack and with a fifth of the load. Short
+// faults that delay events get two fifths, so that gateways can replay every event. The recordings of the alert tests
+// stay in .data-alerts, so that single faults can be repeated.
 package main
 
 import (

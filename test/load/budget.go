@@ -62,13 +62,7 @@ func budget(ctx context.Context, s *suite) (*measure.Result, error) {
 		return nil, err
 	}
 	defer pages.Close()
-	r := &measure.Result{
-		Title: fmt.Sprintf("Others' edits at %d a second (ms to the other person's screen)", budgetRate),
-		Columns: []measure.Column{
-			{Key: "p50", Title: "p50", Format: "%.1f"}, {Key: "p95", Title: "p95", Format: "%.1f"}, {Key: "p99", Title: "p99", Format: "%.1f"},
-			{Key: "took", Title: "it takes (s)", Format: "%.0f"},
-		},
-	}
+	r := budgetTable()
 	for _, d := range []disturbance{
 		{"nothing else happens", nil},
 		{fmt.Sprintf("%d people sign in at once", signingIn), func(ctx context.Context) error { return signIn(ctx, w, people[:signingIn]) }},
@@ -81,6 +75,16 @@ func budget(ctx context.Context, s *suite) (*measure.Result, error) {
 		}
 	}
 	return r, judge(r)
+}
+
+func budgetTable() *measure.Result {
+	return &measure.Result{
+		Title: fmt.Sprintf("Others' edits at %d a second (ms to the other person's screen)", budgetRate),
+		Columns: []measure.Column{
+			{Key: "p50", Title: "p50", Format: "%.1f"}, {Key: "p95", Title: "p95", Format: "%.1f"},
+			{Key: "p99", Title: "p99", Format: "%.1f"}, {Key: "took", Title: "it takes (s)", Format: "%.0f"},
+		},
+	}
 }
 
 // beside adds the row of a disturbance to r.

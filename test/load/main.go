@@ -7,6 +7,11 @@
 // responses do, and latency counts from the intended time. So a stall affects every change that it
 // delayed (no coordinated omission). If a change was lost, doubled or reordered, the run is void
 // and the command fails.
+//
+// All workloads use the public API, and all except distant and replicated start the single binary. CPU is that of the
+// program and PostgreSQL, with 1 % of the changes traced. In peers, everybody types into a text of 4 kB, memory is
+// PSS, and the best of three rounds counts. Such a run fails if its clients are busy for over 80 % of the time, or if
+// other programs use a quarter of a core.
 package main
 
 import (

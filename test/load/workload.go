@@ -21,13 +21,9 @@ func documented() []workload {
 	return []workload{
 		{"budget", "edits while people sign in, share a note, back up or upload", budget},
 		{"typing", "people who type into the same notes", typing},
-		{"distant", "typing with 2 ms to the database", distant},
 		{"replicated", "how many people can type, with single servers and with replicas in other zones", replicated},
 		{"neighbours", "typing and searching beside another person's script", neighbours},
 		{"sizes", "reading, listing and searching a small and a large workspace", sizes},
-		{"site", "the pages of a large site, and typing beside its crawler", crawled},
-		{"reconnect", "10,000 sockets that come back at once, without a gap", reconnect},
-		{"rates", "a change's way to the other person's screen, at 200 to 2,000 a second", rates},
 	}
 }
 
@@ -36,7 +32,11 @@ func others() []workload {
 	return []workload{
 		{"screen", "a change's way to the other person's screen at one rate, in detail (the default)", screen},
 		{"peers", "the same typing in ShareDB and Hocuspocus; `make bench-peers` prepares it", peers},
-		{"patch", "whole texts replaced in this version and in the first release; `make bench-patch` prepares it", patch},
+		{"distant", "typing with 2 ms to the database", distant},
+		{"site", "the pages of a large site, and typing beside its crawler", crawled},
+		{"indexing", "edits while copies of the PDFs in the folder FILES are read for the search", indexing},
+		{"reconnect", "10,000 sockets that come back at once, without a gap", reconnect},
+		{"rates", "a change's way to the other person's screen, at 200 to 2,000 a second", rates},
 		{"fanout", "one note with 1 to 5,000 viewers", fanout},
 		{"idle", "the memory of 18,000 idle sockets", idle},
 		{"groups", "lists, search, shares and edits with 10,000 people in 100 groups", groups},

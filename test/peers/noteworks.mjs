@@ -34,8 +34,6 @@ export function noteworks(url) {
   }
 
   return {
-    ask,
-    watch,
     /** Returns what open needs to know of a new note that so many people may edit. */
     async create(n, body, each) {
       const team = []

@@ -144,30 +144,6 @@ const tasks = {
     }
     return { values: { seen: all, lost } }
   },
-
-  /** Replaces whole texts of 470 bytes, 500 times a second. Each note has one other viewer. */
-  async replace() {
-    const [notes, viewers, late] = [[], new Set(), []]
-    for (let n = 0; n < task.notes; n++) notes.push({ ...(await server.create(n, '', 2)), version: 1, done: Promise.resolve() })
-    const begin = performance.now() + 1500
-    let [sent, seen] = [0, 0]
-    for (const { tokens } of notes) viewers.add(tokens[1])
-    for (const token of viewers) {
-      await server.watch(token, '', {}, (changed) => {
-        const due = Number.parseFloat(changed.body)
-        if (due >= begin + warmUp) late.push(performance.now() - due)
-        seen++
-      })
-    }
-    for (let due = begin; due < begin + warmUp + during; due += 2) {
-      if (due > performance.now()) await sleep(Math.ceil(due - performance.now()))
-      const note = notes[sent++ % notes.length]
-      const change = () => server.ask(note.tokens[0], 'PATCH', `/notes/${note.id}`, { body: `${due} `.padEnd(470, body) }, { 'if-match': `"${note.version++}"` })
-      note.done = note.done.then(change)
-    }
-    await until('all changes have arrived', () => seen === sent)
-    return { values: quantiles(late) }
-  },
 }
 
 process.stdout.write(JSON.stringify(await tasks[task.what]()), () => process.exit())

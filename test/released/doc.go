@@ -1,5 +1,5 @@
-// Package released tests that what was written against a release still works: clients, settings, chart
-// values, custom resources and data. All lists the releases for every test.
+// Package released tests that the data of every release opens, and that what was written against the
+// latest one still works: clients, settings, chart values and custom resources.
 //
 // Each release is one archive, named by its commit, which never changes. It contains:
 //

@@ -1,8 +1,6 @@
 package released
 
-import "slices"
-
-// Release is a commit whose contracts and data must keep working.
+// Release is a commit whose data must still open.
 type Release struct {
 	// Commit also names its archive in this folder.
 	Commit string
@@ -30,10 +28,4 @@ func All() []Release {
 func Last() Release {
 	all := All()
 	return all[len(all)-1]
-}
-
-// Of returns the first release with a version. It panics if there is none.
-func Of(version string) Release {
-	all := All()
-	return all[slices.IndexFunc(all, func(r Release) bool { return r.Version == version })]
 }

@@ -3,6 +3,7 @@ package released
 import (
 	"bytes"
 	"cmp"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,6 +20,7 @@ import (
 	note "noteworks.dev/services/note/server"
 	"noteworks.dev/services/noteworks/root"
 	"noteworks.dev/services/noteworks/terminal"
+	"noteworks.dev/services/telemetry"
 	user "noteworks.dev/services/user/server"
 )
 
@@ -55,26 +57,36 @@ func settings(t *testing.T) []string {
 			all = append(all, line)
 		}
 	}
+	// The operator leaves these to package telemetry.
+	tel, err := telemetry.New(t.Context(), "operator", func(name string) (string, bool) {
+		all = append(all, "operator "+name)
+		return "", false
+	}, io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := tel.Shutdown(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 	slices.Sort(all)
-	return all
+	return slices.Compact(all)
 }
 
 func TestReleasedSettingsAreStillReadAndNoOthersAreRequired(t *testing.T) {
 	t.Parallel()
-	eachRelease(t, "settings.txt", func(t *testing.T, release string) {
-		then, now := lines(t, filepath.Join(release, "settings.txt")), settings(t)
-		for _, line := range then {
-			name := strings.TrimSuffix(line, " required")
-			if !slices.Contains(now, name) && !slices.Contains(now, name+" required") {
-				t.Errorf("%s is gone", name)
-			}
+	release := latest(t)
+	then, now := lines(t, filepath.Join(release, "settings.txt")), settings(t)
+	for _, line := range then {
+		name := strings.TrimSuffix(line, " required")
+		if !slices.Contains(now, name) && !slices.Contains(now, name+" required") {
+			t.Errorf("%s is gone", name)
 		}
-		for _, line := range now {
-			if strings.HasSuffix(line, " required") && !slices.Contains(then, line) {
-				t.Errorf("%s: a deployment of the release does not set it", line)
-			}
+	}
+	for _, line := range now {
+		if strings.HasSuffix(line, " required") && !slices.Contains(then, line) {
+			t.Errorf("%s: a deployment of the release does not set it", line)
 		}
-	})
+	}
 }
 
 var variableInHelp = regexp.MustCompile(`\bNOTEWORKS_[A-Z_]+`)
@@ -113,17 +125,16 @@ func flags(t *testing.T) []string {
 
 func TestReleasedCommandsAndFlagsAreStillThere(t *testing.T) {
 	t.Parallel()
-	eachRelease(t, "flags.txt", func(t *testing.T, release string) {
-		now := flags(t)
-		for _, line := range lines(t, filepath.Join(release, "flags.txt")) {
-			if !slices.Contains(now, line) {
-				t.Errorf("%s is gone", line)
-			}
-			if command, flag, isFlag := strings.Cut(line, "--"); isFlag {
-				requireBothDashes(t, strings.Fields(command), flag)
-			}
+	release := latest(t)
+	now := flags(t)
+	for _, line := range lines(t, filepath.Join(release, "flags.txt")) {
+		if !slices.Contains(now, line) {
+			t.Errorf("%s is gone", line)
 		}
-	})
+		if command, flag, isFlag := strings.Cut(line, "--"); isFlag {
+			requireBothDashes(t, strings.Fields(command), flag)
+		}
+	}
 }
 
 // requireBothDashes requires that a command takes a flag with one dash and with two. The value 0 fits

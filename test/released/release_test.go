@@ -37,6 +37,12 @@ var unpacked = testenv.Share(func(t testing.TB) string { //nolint:gochecknogloba
 
 func TestMain(m *testing.M) { os.Exit(testenv.Main(m, unpacked)) }
 
+// latest returns the folder of the release whose contracts must hold.
+func latest(t *testing.T) string {
+	t.Helper()
+	return filepath.Join(unpacked.Get(t), Last().Commit)
+}
+
 // releasesWith returns the folders of the releases that have a file.
 func releasesWith(t *testing.T, file string) []string {
 	t.Helper()

@@ -191,21 +191,20 @@ func read(t *testing.T, path string) map[string]any {
 
 func TestReleasedCustomResourcesAreStillValid(t *testing.T) {
 	t.Parallel()
-	eachRelease(t, "crd", func(t *testing.T, release string) {
-		files, err := os.ReadDir(filepath.Join(release, "crd"))
-		must(t, err)
-		for _, file := range files {
-			then, now := versions(t, filepath.Join(release, "crd", file.Name())), versions(t, filepath.Join(repository, "config/crd", file.Name()))
-			for name, schema := range then {
-				if now[name] == nil {
-					t.Errorf("%s: version %s is gone", file.Name(), name)
-				}
-				for _, fault := range narrower(name, schema, now[name]) {
-					t.Errorf("%s: %s", file.Name(), fault)
-				}
+	release := latest(t)
+	files, err := os.ReadDir(filepath.Join(release, "crd"))
+	must(t, err)
+	for _, file := range files {
+		then, now := versions(t, filepath.Join(release, "crd", file.Name())), versions(t, filepath.Join(repository, "config/crd", file.Name()))
+		for name, schema := range then {
+			if now[name] == nil {
+				t.Errorf("%s: version %s is gone", file.Name(), name)
+			}
+			for _, fault := range narrower(name, schema, now[name]) {
+				t.Errorf("%s: %s", file.Name(), fault)
 			}
 		}
-	})
+	}
 }
 
 // versions are the schemas of a custom resource, by version.
@@ -225,22 +224,21 @@ func versions(t *testing.T, path string) map[string]map[string]any {
 
 func TestReleasedValuesAreStillValidForTheCharts(t *testing.T) {
 	t.Parallel()
-	eachRelease(t, "charts", func(t *testing.T, release string) {
-		var charts int
-		err := fs.WalkDir(os.DirFS(release), "charts", func(path string, _ fs.DirEntry, err error) error {
-			if err != nil || filepath.Base(path) != "values.schema.json" {
-				return err
-			}
-			charts++
-			for _, fault := range narrower(filepath.Dir(path), whole(t, filepath.Join(release, path)), whole(t, filepath.Join(repository, path))) {
-				t.Error(fault)
-			}
-			return nil
-		})
-		if err != nil || charts == 0 {
-			t.Fatalf("%d charts were compared, error %v", charts, err)
+	release := latest(t)
+	var charts int
+	err := fs.WalkDir(os.DirFS(release), "charts", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Base(path) != "values.schema.json" {
+			return err
 		}
+		charts++
+		for _, fault := range narrower(filepath.Dir(path), whole(t, filepath.Join(release, path)), whole(t, filepath.Join(repository, path))) {
+			t.Error(fault)
+		}
+		return nil
 	})
+	if err != nil || charts == 0 {
+		t.Fatalf("%d charts were compared, error %v", charts, err)
+	}
 }
 
 // whole is a schema with its references put in, so that moving a definition is no change.

@@ -14,8 +14,8 @@ import (
 	"testing"
 )
 
-// crossing lists the statements that cross workspaces, by their file or SQL function. Keep it in step
-// with "Tenancy" in docs/contribute/architecture.md.
+// crossing lists the statements that cross workspaces, by their file or SQL function.
+// They have row-level security policies of their own.
 func crossing() map[string][]string {
 	return map[string][]string{
 		// The relay publishes the events of all workspaces, deletes old ones, and keeps a list of those to erase.

@@ -28,7 +28,8 @@ func keys() error {
 	}
 	settings := tree{}
 	for _, service := range []string{"user", "note", "gateway"} {
-		read, err := settingsIn("services/internal/*", "services/"+service+"/server", "services/"+service+"/internal/*")
+		folder := "services/" + service
+		read, err := settingsIn("services/telemetry", "services/internal/*", folder+"/server", folder+"/internal/*")
 		if err != nil {
 			return err
 		}
@@ -36,7 +37,7 @@ func keys() error {
 		own, _ := stack[service].(tree)
 		own["settings"] = read
 	}
-	own, err := settingsIn("operator/server")
+	own, err := settingsIn("services/telemetry", "operator/server")
 	if err != nil {
 		return err
 	}

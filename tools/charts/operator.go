@@ -76,7 +76,7 @@ func customResource(definition, name string) error {
 	return os.WriteFile(filepath.Join(crds, "templates", name), text, 0o644)
 }
 
-// withV1 adds the version v1 to a definition of controller-gen: a copy of v1alpha1, which stays the stored one.
+// withV1 adds the version v1 to a definition of controller-gen: a copy of v1alpha1, and the stored one.
 func withV1(definition []byte) ([]byte, error) {
 	const list, name, stored = "\n  versions:\n", "\n    name: v1alpha1\n", "\n    storage: true\n"
 	_, version, _ := bytes.Cut(definition, []byte(list))
@@ -86,7 +86,8 @@ func withV1(definition []byte) ([]byte, error) {
 	if bytes.Count(version, []byte(name)) != 1 || bytes.Count(version, []byte(stored)) != 1 {
 		return nil, errors.New("it has not exactly the version v1alpha1")
 	}
-	return append(definition, strings.NewReplacer(name, "\n    name: v1\n", stored, "\n    storage: false\n").Replace(string(version))...), nil
+	served := bytes.Replace(definition, []byte(stored), []byte("\n    storage: false\n"), 1)
+	return append(served, bytes.Replace(version, []byte(name), []byte("\n    name: v1\n"), 1)...), nil
 }
 
 // rights writes the rules of the operator's roles as named templates. The right to create tokens

@@ -24,8 +24,8 @@ e2e-tilt: need-chromium $(TILT) $(WEB_MODULES) ## The real Tilt in the same way:
 	@$(with_browser) $(MAKE) e2e E2E="-run '^$(or $(RUN),TestTilt)'" E2E_TAGS=e2e,tilt E2E_IMAGES=
 
 .PHONY: e2e-upgrade
-e2e-upgrade: need-chromium $(WEB_MODULES) ## Releases are upgraded while people type, and with a full stream: RUN=FullStream
-	@$(with_browser) $(MAKE) e2e E2E='-run $(or $(RUN),AReleaseIsUpgraded)' E2E_TAGS=e2e,upgrade E2E_IMAGES=images
+e2e-upgrade: need-chromium $(WEB_MODULES) ## The latest release is upgraded while people type
+	@$(with_browser) $(MAKE) e2e E2E='-run AReleaseIsUpgraded' E2E_TAGS=e2e,upgrade E2E_IMAGES=images
 
 .PHONY: e2e-short
 e2e-short: ## The short run on a cluster: the tutorial, in real browsers
@@ -49,10 +49,10 @@ cluster-down: ## Stop it and remove its state; what was built stays
 CLUSTER := dist/cluster
 CLUSTER_PARTS := $(TOOLS)/coredns $(TOOLS)/storage $(TOOLS)/firewall
 chart_image = $(1):$(shell sed -n 's/^appVersion: "\(.*\)"/\1/p' charts/noteworks/charts/$(notdir $(1))/Chart.yaml)
-# They also stand in for the images of the releases from which tests upgrade.
+# They also stand in for the images of the release from which a test upgrades.
 RELEASED_POSTGRES := docker.io/library/postgres:18.4
 RELEASED_NATS := docker.io/library/nats:2.15.2
-RELEASED_JAEGER := docker.io/jaegertracing/jaeger:2.13.0
+RELEASED_JAEGER := docker.io/jaegertracing/jaeger:2.20.0
 
 .PHONY: cluster-images
 cluster-images: $(API_SERVER) $(CLUSTER_PARTS) $(TOOLS)/helm $(addprefix $(CLUSTER)/,pause.tar postgres.tar nats.tar jaeger.tar)
@@ -104,7 +104,7 @@ $(CLUSTER)/cloudnativepg.yaml: $(wildcard tools/cloudnativepg/*) $(S3_SERVER)
 	@mkdir -p $(CLUSTER)
 	@tools/cloudnativepg/build $(S3_SERVER) $(CLUSTER)
 
-# Tests upgrade from a release: make load-release RELEASE=fb75aaf0
+# A test upgrades from the latest release: make load-release RELEASE=c08f8bf1
 .PHONY: load-release
 load-release: dist/released/$(RELEASE)
 	@for image in $</dist/images/*.tar; do $(IMAGE_LOAD) "$$image"; done

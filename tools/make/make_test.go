@@ -119,6 +119,18 @@ FAILED ./b
 	}
 }
 
+func TestAFailedStoryIsNamedWithItsLineAndItsCommand(t *testing.T) {
+	t.Parallel()
+	reports := t.TempDir()
+	write(t, filepath.Join(reports, "stories.json"), `{"testResults":[{"name":"web/e2e/day.test.ts","status":"failed",
+		"assertionResults":[{"title":"a day","status":"failed",
+		"failureMessages":["Error: too late\n at world.ts:1\n at web/e2e/day.test.ts:7:3"]}]}]}`)
+	const want = "FAILED a day\n    Error: too late\n    at web/e2e/day.test.ts:7:3\n  make test-e2e STORIES=day\n"
+	if out, err := run(t, reports, "", "node", "tools/report.mjs", "stories"); err != nil || out != want {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
 func TestASkippedTestThatIsNotLongFailsTheRun(t *testing.T) {
 	t.Parallel()
 	out, err := report(t, shortRun+`{"Action":"skip","Package":"a","Test":"TestLazy"}`+"\n", "count")

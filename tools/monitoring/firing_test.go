@@ -2,6 +2,7 @@ package monitoring
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -144,22 +145,18 @@ func scenes() map[string]scene {
 			calm:  `controller_runtime_reconcile_errors_total{S,job="noteworks-operator",pod="o",controller="noteworkspace"} 0x20 5x9`,
 		},
 		"NoteworksWorkspacesNotReady": {
-			fires: `noteworks_operator_workspaces{S,job="noteworks-operator",pod="o",isolation="Shared",ready="Unknown",reason="New"} 1x30`,
-			calm: `
-				noteworks_operator_workspaces{S,job="noteworks-operator",pod="o",isolation="Shared",ready="Unknown",reason="New"} 1 0x29
-				noteworks_operator_workspaces{S,job="noteworks-operator",pod="o",isolation="Shared",ready="False",reason="HostTaken"} 0x20 1x5 0x4
-				noteworks_operator_workspaces{S,job="noteworks-operator",pod="o",isolation="Shared",ready="False",reason="Suspended"} 3x30`,
+			fires: gauge("ready", "a", "New", "0x30"),
+			calm: gauge("ready", "a", "New", "0 stale") + gauge("ready", "a", "Ready", "_ 1x29") +
+				gauge("ready", "b", "HostTaken", "_x20 0x5 stale") + gauge("ready", "c", "Suspended", "0x30"),
 		},
 		"NoteworksDataMissing": {
-			fires: `noteworks_operator_workspaces{S,job="noteworks-operator",reason="DataMissing"} 0x25 1x5`,
-			calm:  `noteworks_operator_workspaces{S,job="noteworks-operator",reason="Recovering"} 0x25 1x5`,
+			fires: gauge("ready", "a", "DataMissing", "_x25 0x5"),
+			calm:  gauge("ready", "a", "Recovering", "_x25 0x5"),
 		},
 		"NoteworksBackupsMissing": {
-			fires: `noteworks_operator_backups{S,job="noteworks-operator",pod="o",backed_up="False",reason="BackupFailed"} 1x30`,
-			calm: `
-				noteworks_operator_backups{S,job="noteworks-operator",pod="o",backed_up="True",reason="BackedUp"} 3x30
-				noteworks_operator_backups{S,job="noteworks-operator",pod="o",backed_up="Unknown",reason="BackupRunning"} 1x30
-				noteworks_operator_backups{S,job="noteworks-operator",pod="o",backed_up="False",reason="BackupFailed"} 0x20 1x5 0x4`,
+			fires: gauge("backed_up", "a", "BackupFailed", "0x30"),
+			calm: gauge("backed_up", "a", "BackedUp", "1x30") +
+				gauge("backed_up", "b", "BackupFailed", "_x20 0x5 stale"),
 		},
 		"NoteworksSpansRefused": {
 			fires: `otelcol_receiver_refused_spans_total{S,job="jaeger",pod="j",receiver="otlp",transport="http"} 0+50x30`,
@@ -175,6 +172,12 @@ func buckets(within, all string) string {
 	return name + `"0.1"} 0x30` + "\n" + name + `"1"} ` + within + "\n" + name + `"10"} ` + all + "\n" + name + `"+Inf"} ` + all + `
 		http_server_request_duration_seconds_bucket{S,job="gateway",http_response_status_code="101",le="10"} 0x30
 		http_server_request_duration_seconds_bucket{S,job="gateway",http_response_status_code="101",le="+Inf"} 0+500x30`
+}
+
+// gauge returns one of the operator's series for a workspace.
+func gauge(name, workspace, reason, values string) string {
+	return fmt.Sprintf("\nnoteworks_operator_workspace_%s{S,job=%q,workspace_namespace=%q,workspace=%q,reason=%q} %s",
+		name, "noteworks-operator", "sales", workspace, reason, values)
 }
 
 func pool(used, givenUp string) string {

@@ -15,8 +15,8 @@ type metric struct {
 
 var line = regexp.MustCompile("^\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([a-z0-9_ ]*) \\|")
 
-// inventory returns the metrics that queries may use: those of the services, of every Go program,
-// and the ones that we use of Jaeger 2.13.0, the kubelet and the operator.
+// inventory returns the metrics that queries may use: those of our programs, of every Go program,
+// and the ones that we use of Jaeger 2.13.0, the kubelet and controller-runtime.
 func inventory(t *testing.T) map[string]metric {
 	t.Helper()
 	text, err := os.ReadFile("../../docs/reference/metrics.md")
@@ -34,8 +34,6 @@ func inventory(t *testing.T) map[string]metric {
 		"kubelet_volume_stats_capacity_bytes":  {"gauge", []string{"persistentvolumeclaim"}},
 
 		"controller_runtime_reconcile_errors_total": {"counter", []string{"controller"}},
-		"noteworks_operator_workspaces":             {"gauge", []string{"isolation", "ready", "reason"}},
-		"noteworks_operator_backups":                {"gauge", []string{"backed_up", "reason"}},
 	}
 	for row := range strings.Lines(string(text)) {
 		m := line.FindStringSubmatch(row)

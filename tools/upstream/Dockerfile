@@ -2,4 +2,4 @@
 # here, and a test of the charts fails until their appVersion follows.
 FROM postgres:18.7
 FROM nats:2.15.4
-FROM jaegertracing/jaeger:2.20.0
+FROM jaegertracing/jaeger:2.23.0

@@ -7,13 +7,13 @@ runs:
     - id: go
       shell: bash
       run: sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1.x/p' go.mod >>"$GITHUB_OUTPUT"
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       id: installed
       with:
         go-version: ${{ steps.go.outputs.version }}
         check-latest: true
         cache-dependency-path: "**/go.sum"
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
         cache: npm
