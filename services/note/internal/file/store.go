@@ -169,7 +169,7 @@ func (s Store) ForgetUnused(ctx context.Context, in note.WorkspaceID) error {
 	err := s.changeUnseen(ctx, in, now.Add(-usedInterval), `
 update note_files f set used_at = $3
 where own(f.workspace_id) and f.id = any($1::uuid[]) and (f.used_at < $2) is true and exists (
-	select from (`+notesOf("f")+`) has
+	select from (`+NotesOf("f")+`) has
 	where exists (select from notes n
 			where own(n.workspace_id) and n.id = has.note_id and strpos(n.body, f.id::text) > 0 offset 0)
 		or exists (select from note_revisions r

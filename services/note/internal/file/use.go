@@ -45,8 +45,8 @@ type use struct {
 // TableName implements gorm's interface.
 func (use) TableName() string { return "file_uses" }
 
-// notesOf returns a query for the notes (note_id) that have the file in a row of note_files.
-func notesOf(f string) string {
+// NotesOf returns a query for the notes (note_id) that have the file in a row of note_files.
+func NotesOf(f string) string {
 	return `select ` + f + `.note_id
 		union all select note_id from file_uses where own(workspace_id) and file_id = ` + f + `.id`
 }
@@ -60,7 +60,7 @@ func filesOf(id string) string {
 // mayRead returns the condition that a person sees one of the notes that have the file f. below is null, or the note
 // that restrictions them.
 func mayRead(f, person, below string) string {
-	return `exists (select from (` + notesOf(f) + `) has where ` + access.Shown("has.note_id", person) + `
+	return `exists (select from (` + NotesOf(f) + `) has where ` + access.Shown("has.note_id", person) + `
 	and (` + below + `::uuid is null or ` + access.Within("has.note_id", below+"::uuid") + `))`
 }
 
@@ -81,7 +81,7 @@ func Use(in note.WorkspaceID, id note.ID, from Source, files []string) postgres.
 insert into file_uses (workspace_id, note_id, file_id)
 select $1, $2, f.id from unnest($4::uuid[]) i (id),
 	lateral (select id, note_id from note_files where own(workspace_id) and id = i.id offset 0) f
-where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` and ($6::uuid is null or $6 in (`+notesOf("f")+`))
+where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` and ($6::uuid is null or $6 in (`+NotesOf("f")+`))
 on conflict do nothing`, in, id, from.Reader, files, postgres.NullID(from.Below), postgres.NullID(from.Note))
 }
 
@@ -97,7 +97,7 @@ func readable(tx *gorm.DB, actor note.Actor, id ID) (File, error) {
 // Has reports whether a note has a file.
 func (s Store) Has(ctx context.Context, in note.WorkspaceID, n note.ID, id ID) (bool, error) {
 	return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (bool, error) {
-		return postgres.Exists(tx.Model(&File{}).Where("id = ? and ? in ("+notesOf("note_files")+")", id, n))
+		return postgres.Exists(tx.Model(&File{}).Where("id = ? and ? in ("+NotesOf("note_files")+")", id, n))
 	})
 }
 
@@ -110,7 +110,7 @@ select file_id from used union select id from note_files where own(workspace_id)
 	if err == nil && len(files) > 0 {
 		alive := tx.Model(&postgres.Note{}).Select("true").Where("id = has.note_id")
 		err = tx.Where("id = any(?::uuid[])", postgres.Array(files)).
-			Where("not exists (select from ("+notesOf("note_files")+") has where (?))", alive).Delete(&File{}).Error
+			Where("not exists (select from ("+NotesOf("note_files")+") has where (?))", alive).Delete(&File{}).Error
 	}
 	if err == nil && len(files) > 0 {
 		heir := tx.Model(&use{}).Select("note_id").Where("file_id = note_files.id").Order("note_id").Limit(1)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"noteworks.dev/services/api/fold"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -30,7 +31,7 @@ type inFiles struct {
 }
 
 // A file counts if the note has it, and its present text has its address. As in selectByPostings, access comes first.
-const selectInFiles = `-- SELECT file_texts
+var selectInFiles = `-- SELECT file_texts
 with found as (
 	select hash, array_agg(word.at::int - 1) as words
 	from unnest(:'words'::text[]::tsquery[]) with ordinality word (terms, at), file_text_matches(word.terms)
@@ -40,8 +41,7 @@ with found as (
 		max(cardinality(found.words)) as most, max(f.created_at) as newest
 	from found, lateral (select id, note_id, created_at from note_files
 			where own(workspace_id) and hash = found.hash and received = size offset 0) f,
-		lateral (select f.note_id
-			union all select note_id from file_uses where own(workspace_id) and file_id = f.id) has
+		lateral (` + file.NotesOf("f") + `) has
 	group by has.note_id order by most desc, newest desc, has.note_id offset 0
 )
 select held.note_id, linked.files from held, lateral (
@@ -90,8 +90,8 @@ func (l searcher) findFiles() error {
 			return err
 		}
 		found := inFiles{words: map[int]bool{}}
-		for file, words := range files {
-			found.ids = append(found.ids, file)
+		for fileID, words := range files {
+			found.ids = append(found.ids, fileID)
 			for _, i := range words {
 				found.words[i] = true
 			}
