@@ -146,10 +146,14 @@ it('the first drawing of an empty note survives a reload, and is saved without a
   await ann.page.locator('#app').getByText('Saved', { exact: true }).waitFor({ state: 'attached' })
   await ann.page.reload()
   await ann.page.locator('.excalidraw canvas.interactive').waitFor()
-  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|workers for subsetting|fetch font|WebSocket/)
+  await ann.page.waitForFunction(() =>
+    [...document.fonts].some((font) => font.family.includes('Excalifont') && font.status === 'loaded'),
+  )
+  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|workers for subsetting|WebSocket/)
   await ann.page.context().setOffline(true)
   await button(ann, 'Save').click()
   await sees(ann, 'Build')
+  expect((await picturesOf(ann))[0]).toContain('src: url(data:font/woff2;base64,')
 })
 
 it('an address becomes an embed by a click, and a reader loads it by another', async () => {

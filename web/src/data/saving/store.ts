@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
-import { computed, ref, shallowReactive, shallowRef, triggerRef, watch } from 'vue'
+import { computed, markRaw, ref, shallowReactive, shallowRef, triggerRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { ours } from '@/api/base'
 import type { LiveData } from '@/api/gen/live/events'
@@ -302,7 +302,7 @@ export const useEditing = defineStore('editing', () => {
   })
 
   return {
-    sessions, conflicts, pulse, adopted, missing, unsent,
+    sessions, conflicts, pulse, adopted, missing, unsent, tabs: markRaw(tabs),
     find, stateOf, onlyInMemory, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll,
   }
 })

@@ -4,11 +4,13 @@ import { locale } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import { hasCommand } from '@/ui/platform'
+import { useSettings } from '../layout/settings'
 import type { Board, Elements } from './board'
 
 /** Excalidraw on the whole screen. It begins with what was not saved, or else with the drawing that `read` returns. */
 const props = defineProps<{ unsaved?: Elements; read?(): Promise<Blob>; save(svg: string): Promise<void> }>()
 const emit = defineEmits<{ changed: [elements: Elements]; closed: []; discarded: [] }>()
+const { isDark } = useSettings()
 const host = useTemplateRef('host')
 const state = ref<'loading' | 'away' | 'notSaved' | 'empty' | 'saving' | 'ready'>('loading')
 const isChanged = ref(!!props.unsaved)
@@ -29,11 +31,6 @@ async function open() {
   } catch {
     state.value = 'away'
   }
-}
-
-function isDark(): boolean {
-  const { theme } = document.documentElement.dataset
-  return theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
 }
 
 async function finish() {

@@ -56,12 +56,14 @@ export const useSettings = defineStore('settings', () => {
     { immediate: true },
   )
 
-  function toggleTheme(): void {
-    const dark =
-      saved.value.theme === 'dark' ||
-      (saved.value.theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
-    saved.value.theme = dark ? 'light' : 'dark'
+  function isDark(): boolean {
+    const { theme } = saved.value
+    return theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
   }
 
-  return { saved, toggleTheme }
+  function toggleTheme(): void {
+    saved.value.theme = isDark() ? 'light' : 'dark'
+  }
+
+  return { saved, isDark, toggleTheme }
 })

@@ -3,6 +3,7 @@ import { EditorView } from '@codemirror/view'
 import { nextTick, onBeforeUnmount, onMounted, type ShallowRef, shallowRef } from 'vue'
 import { t } from '@/i18n'
 import type { EditSession } from '@/data/saving/session'
+import { useEditing } from '@/data/saving/store'
 import { useSession } from '@/data/session/store'
 import { isDrawingAt, putDrawing } from '@/features/editor/clipboard/drawing'
 import { editsDrawing, selectedPicture } from '@/features/editor/format/picture'
@@ -43,13 +44,14 @@ export function useDrawings(
   attach: (file: File) => Promise<string>,
 ): Drawings {
   const files = useFiles()
+  const { tabs } = useEditing()
   const user = useSession().user!.id
   const open = shallowRef<Open>()
   /** A new note gets its id while somebody draws. */
   const owners = () => [session.id ?? session.key, session.key].map((note) => `${user} ${note}`)
 
   onMounted(async () => {
-    const { draft, slot } = (await leftDraft(owners())) ?? {}
+    const { draft, slot } = (await leftDraft(owners(), tabs)) ?? {}
     const text = view()?.state.doc.toString()
     if (!draft || !slot || text === undefined || open.value) return slot?.release()
     const found = text.indexOf(draft.above)
@@ -61,10 +63,10 @@ export function useDrawings(
     open.value?.slot.release()
   })
 
-  async function begin(place: Omit<Open, 'slot'>) {
+  function begin(place: Omit<Open, 'slot'>) {
     // An empty note is never sent, so it would be gone after a reload, and its drawing with it.
     if (!session.id && !session.mine.title) session.edit({ title: t('drawing.title') })
-    open.value ??= { ...place, slot: await newSlot() }
+    open.value ??= { ...place, slot: newSlot(tabs.id) }
   }
 
   function changed(elements?: Elements) {
@@ -76,7 +78,7 @@ export function useDrawings(
 
   async function edit() {
     const picture = selectedPicture(view()!.state)
-    if (picture && (await isDrawingAt(picture.address))) await begin({ at: picture.from, address: picture.address })
+    if (picture && (await isDrawingAt(picture.address))) begin({ at: picture.from, address: picture.address })
   }
 
   async function close() {
@@ -104,7 +106,7 @@ export function useDrawings(
   return {
     extension: [followPlace, editsDrawing.of(() => void edit())],
     open,
-    begin: () => void begin({ at: view()!.state.selection.main.head }),
+    begin: () => begin({ at: view()!.state.selection.main.head }),
     read: () => files.read(fileAt(open.value!.address!)!.id),
     changed,
     save,
