@@ -1,4 +1,5 @@
 import { t } from '@/i18n/reader'
+import { element } from '@/ui/element'
 import { saveFile } from '@/ui/file'
 import { adoptStyles } from '@/ui/styles'
 import styles from './viewer.css?inline'
@@ -16,15 +17,8 @@ export interface Frame {
   closed: Promise<void>
 }
 
-export function part<K extends keyof HTMLElementTagNameMap>(tag: K, name: string, ...content: (Node | string)[]) {
-  const made = document.createElement(tag)
-  made.className = `viewer-${name}`
-  made.append(...content)
-  return made
-}
-
 function button(text: string, label: string, press: () => void): HTMLButtonElement {
-  const made = part('button', 'button', text)
+  const made = element('button', 'viewer-button', text)
   made.ariaLabel = made.title = label
   made.onclick = press
   return made
@@ -33,11 +27,11 @@ function button(text: string, label: string, press: () => void): HTMLButtonEleme
 /** Opens the viewer on the whole screen. `save` is the label of the button that saves `content`. */
 export function openFrame(name: string, save: string, content?: File): Frame {
   const dropStyles = adoptStyles(styles)
-  const sheet = part('div', 'sheet')
-  const stage = Object.assign(part('div', 'stage', sheet), { tabIndex: 0, role: 'group', ariaLabel: name })
-  const status = part('span', 'status')
+  const sheet = element('div', 'viewer-sheet')
+  const stage = Object.assign(element('div', 'viewer-stage', sheet), { tabIndex: 0, role: 'group', ariaLabel: name })
+  const status = element('span', 'viewer-status')
   const zoom = new Zoom(stage, sheet)
-  const dialog = Object.assign(part('dialog', 'dialog'), { role: 'dialog', ariaLabel: name })
+  const dialog = Object.assign(element('dialog', 'viewer-dialog'), { role: 'dialog', ariaLabel: name })
   const close = () => dialog.close()
   const buttons = [
     button('−', t('viewer.zoomOut'), () => zoom.step(-1)),
@@ -46,8 +40,8 @@ export function openFrame(name: string, save: string, content?: File): Frame {
     ...(content ? [button(t('viewer.save'), save, () => saveFile(content))] : []),
     button('×', t('reader.close'), close),
   ]
-  const title = Object.assign(part('h2', 'name', name), { dir: 'auto' })
-  dialog.append(part('div', 'bar', title, status, part('div', 'buttons', ...buttons)), stage)
+  const title = Object.assign(element('h2', 'viewer-name', name), { dir: 'auto' })
+  dialog.append(element('div', 'viewer-bar', title, status, element('div', 'viewer-buttons', ...buttons)), stage)
   dialog.onkeydown = (event) => {
     event.stopPropagation() // the page below has keys of its own
     zoom.press(event)

@@ -4,7 +4,8 @@ import worker from 'pdfjs-dist/legacy/build/pdf.worker.min.mjs?url'
 import { base } from '@/api/base'
 import { t } from '@/i18n/reader'
 import { fold } from '@/ui/fold'
-import { type Frame, part } from './frame'
+import { element } from '@/ui/element'
+import type { Frame } from './frame'
 import type { PdfPlace } from './open'
 
 pdfjs.GlobalWorkerOptions.workerSrc = worker
@@ -30,13 +31,13 @@ export async function showPages(frame: Frame, content: File, place: PdfPlace): P
   const first = Math.min(Math.max(place.page ?? 1, 1), pdf.numPages)
   const size = (await pdf.getPage(first)).getViewport({ scale: 1 })
   const pages = Array.from({ length: pdf.numPages }, (_, at) => new Page(pdf, at + 1, size, place.words ?? []))
-  sheet.replaceChildren(...pages.map(({ element }) => element))
+  sheet.replaceChildren(...pages.map(({ box }) => box))
   const opened = pages[first - 1]!
-  opened.element.scrollIntoView()
+  opened.box.scrollIntoView()
   addPageField(frame, pages)
 
   const near = new Set<Page>()
-  const byElement = new Map<Element, Page>(pages.map((page) => [page.element, page]))
+  const byElement = new Map<Element, Page>(pages.map((page) => [page.box, page]))
   const follow = ({ target, isIntersecting }: IntersectionObserverEntry) => {
     const page = byElement.get(target)!
     if (isIntersecting) near.add(page)
@@ -44,7 +45,7 @@ export async function showPages(frame: Frame, content: File, place: PdfPlace): P
     return isIntersecting ? page.draw() : page.clear()
   }
   const visibility = new IntersectionObserver((all) => all.forEach(follow), { root: stage, rootMargin: '50%' })
-  for (const { element } of pages) visibility.observe(element)
+  for (const { box } of pages) visibility.observe(box)
   let timer: ReturnType<typeof setTimeout> | undefined
   zoom.onChange = () => {
     clearTimeout(timer)
@@ -54,19 +55,19 @@ export async function showPages(frame: Frame, content: File, place: PdfPlace): P
   sizes.observe(stage)
   void closed.then(() => [visibility, sizes].forEach((observer) => observer.disconnect()))
   await opened.draw()
-  opened.element.querySelector('.viewer-found')?.scrollIntoView({ block: 'center' })
+  opened.box.querySelector('.viewer-found')?.scrollIntoView({ block: 'center' })
 }
 
 /** Shows the number of the page that is being read, and goes to one that is typed. */
 function addPageField({ stage, status }: Frame, pages: Page[]): void {
-  const field = Object.assign(part('input', 'number'), { inputMode: 'numeric', ariaLabel: t('viewer.page') })
+  const field = Object.assign(element('input', 'viewer-number'), { inputMode: 'numeric', ariaLabel: t('viewer.page') })
   stage.onscroll = () => {
-    const middle = stage.scrollTop + Math.min(stage.clientHeight, pages[0]!.element.clientHeight) / 2
-    field.value = String(Math.max(1, pages.findLastIndex(({ element }) => element.offsetTop <= middle) + 1))
+    const middle = stage.scrollTop + Math.min(stage.clientHeight, pages[0]!.box.clientHeight) / 2
+    field.value = String(Math.max(1, pages.findLastIndex(({ box }) => box.offsetTop <= middle) + 1))
   }
   field.onfocus = () => field.select()
   field.onchange = () => {
-    pages[Math.min(Math.max(parseInt(field.value) || 1, 1), pages.length) - 1]!.element.scrollIntoView()
+    pages[Math.min(Math.max(parseInt(field.value) || 1, 1), pages.length) - 1]!.box.scrollIntoView()
     stage.focus()
   }
   field.value = '1'
@@ -74,7 +75,7 @@ function addPageField({ stage, status }: Frame, pages: Page[]): void {
 }
 
 class Page {
-  readonly element = part('div', 'page')
+  readonly box = element('div', 'viewer-page')
   /** The width in pixels for which it is drawn, or being drawn. */
   private width = 0
   private drawn: Promise<void> = Promise.resolve()
@@ -85,26 +86,26 @@ class Page {
     guess: pdfjs.PageViewport,
     private readonly words: string[],
   ) {
-    this.element.dataset.page = String(number)
+    this.box.dataset.page = String(number)
     this.setSize(guess)
   }
 
   private setSize({ width, height }: pdfjs.PageViewport): void {
-    this.element.style.aspectRatio = `${width} / ${height}`
+    this.box.style.aspectRatio = `${width} / ${height}`
   }
 
   /** A page that cannot be drawn says so, and the others still are. */
   draw(): Promise<void> {
-    const width = this.element.clientWidth
+    const width = this.box.clientWidth
     if (width === this.width) return this.drawn
     this.width = width
-    const failed = () => this.element.replaceChildren(part('p', 'message', t('viewer.unreadablePage')))
+    const failed = () => this.box.replaceChildren(element('p', 'viewer-message', t('viewer.unreadablePage')))
     return (this.drawn = this.drawn.then(() => (this.width === width ? this.paint(width) : undefined)).catch(failed))
   }
 
   clear(): void {
     this.width = 0
-    this.element.replaceChildren()
+    this.box.replaceChildren()
   }
 
   private async paint(width: number): Promise<void> {
@@ -112,10 +113,10 @@ class Page {
     const viewport = page.getViewport({ scale: width / page.getViewport({ scale: 1 }).width })
     this.setSize(viewport)
     const density = Math.min(devicePixelRatio, Math.sqrt(maxPixels / (viewport.width * viewport.height)))
-    const canvas = part('canvas', 'canvas')
+    const canvas = element('canvas', 'viewer-canvas')
     canvas.width = viewport.width * density
     canvas.height = viewport.height * density
-    const text = part('div', 'text')
+    const text = element('div', 'viewer-text')
     text.style.setProperty('--total-scale-factor', String(viewport.scale * viewport.userUnit))
     const layer = new pdfjs.TextLayer({ textContentSource: page.streamTextContent(), container: text, viewport })
     const transform = [density, 0, 0, density, 0, 0]
@@ -124,7 +125,7 @@ class Page {
       const words = fold(line.textContent).text
       if (this.words.some((word) => words.includes(word))) line.classList.add('viewer-found')
     }
-    if (this.width) this.element.replaceChildren(canvas, text)
+    if (this.width) this.box.replaceChildren(canvas, text)
     page.cleanup()
   }
 }

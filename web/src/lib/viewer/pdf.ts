@@ -1,5 +1,6 @@
 import { t } from '@/i18n/reader'
-import { type Frame, openFrame, part } from './frame'
+import { element } from '@/ui/element'
+import { type Frame, openFrame } from './frame'
 import type { PdfPlace } from './open'
 
 /** The viewer opens at once, and PDF.js loads behind it. What that cannot show can still be saved. */
@@ -15,5 +16,5 @@ export async function showPdf(content: File, place: PdfPlace): Promise<void> {
 }
 
 function say({ sheet }: Frame, text: string): void {
-  sheet.replaceChildren(Object.assign(part('p', 'message', text), { role: 'status' }))
+  sheet.replaceChildren(Object.assign(element('p', 'viewer-message', text), { role: 'status' }))
 }

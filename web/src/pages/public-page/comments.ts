@@ -6,7 +6,8 @@ import { withRegion } from '@/i18n/region'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { markdownOfText } from '@/lib/markdown/text'
-import { alert, button, element, labelled } from './dom'
+import { element } from '@/ui/element'
+import { alert, button, labelled } from './dom'
 import type { Comment, Refusal } from './open'
 
 type Send = (comment: Comment) => Promise<LinkedThread | Refusal>

@@ -1,9 +1,4 @@
-export function element<K extends keyof HTMLElementTagNameMap>(name: K, className: string, ...content: (Node | string)[]): HTMLElementTagNameMap[K] {
-  const made = document.createElement(name)
-  made.className = className
-  made.append(...content)
-  return made
-}
+import { element } from '@/ui/element'
 
 export const button = (label: string) =>
   element('button', 'touch mt-4 min-h-10 rounded-md bg-accent px-4 font-medium text-accent-text disabled:opacity-60', label)

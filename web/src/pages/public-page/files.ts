@@ -7,8 +7,9 @@ import { pictureAddressOf } from '@/features/files/address'
 import { fileAt } from '@/features/files/link'
 import { download } from '@/features/files/name'
 import { admit, playerFor, typeAt } from '@/features/files/player'
+import { element } from '@/ui/element'
 import { siteFilePath } from './addresses'
-import { alert, element } from './dom'
+import { alert } from './dom'
 import { keyOf } from './open'
 
 const send = sender()

@@ -1,7 +1,8 @@
 // What surrounds a note of a tree: the sidebar, which is a drawer on narrow screens, and the outline.
 import type { LinkedNote } from '@/api/gen/user'
 import { t } from '@/i18n/reader'
-import { element, quietButton } from './dom'
+import { element } from '@/ui/element'
+import { quietButton } from './dom'
 import { linkTo } from './navigation'
 import { keyOf } from './open'
 import { outlineOf } from './outline'

@@ -3,8 +3,9 @@ import type { LinkNavigation, NoteRef } from '@/api/gen/user'
 import { t } from '@/i18n/reader'
 import { noteAt } from '@/lib/markdown/named'
 import { viewsIn } from '@/lib/markdown/view'
+import { element } from '@/ui/element'
 import { addressOf } from './addresses'
-import { element, landmark } from './dom'
+import { landmark } from './dom'
 
 export const titleOf = ({ title }: { title?: string }) => title || t('reader.untitled')
 

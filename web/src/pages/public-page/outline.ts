@@ -1,6 +1,7 @@
 import { t } from '@/i18n/reader'
 import { reveal } from '@/lib/markdown/furnish'
-import { element, landmark } from './dom'
+import { element } from '@/ui/element'
+import { landmark } from './dom'
 
 const indents = ['', 'ps-3', 'ps-6']
 

@@ -1,5 +1,6 @@
 import { t } from '@/i18n/reader'
-import { alert, button, element, labelled } from './dom'
+import { element } from '@/ui/element'
+import { alert, button, labelled } from './dom'
 import type { Refusal } from './open'
 
 /** Asks for the password of a link. `problem` is why the last try failed. */

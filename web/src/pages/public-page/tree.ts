@@ -1,7 +1,8 @@
 import type { LinkedPage } from '@/api/gen/user'
 import { t } from '@/i18n/reader'
 import { splitIcon } from '@/ui/titleIcon'
-import { element, landmark } from './dom'
+import { element } from '@/ui/element'
+import { landmark } from './dom'
 import { linkTo } from './navigation'
 
 /** More would leave no room for the titles. */
