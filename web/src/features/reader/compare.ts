@@ -1,4 +1,4 @@
-import { diffArrays } from 'diff'
+import { diffArrays } from 'diff/lib/diff/array.js'
 import { diff, words } from '@/lib/merging/diff'
 
 /** An element, or a word of a text. */

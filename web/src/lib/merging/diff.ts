@@ -1,4 +1,4 @@
-import { diffArrays } from 'diff'
+import { diffArrays } from 'diff/lib/diff/array.js' // the package's index adds all its other kinds to the first load
 
 /** a[aFrom, aTo) became b[bFrom, bTo). One side may be empty, not both. */
 export interface Hunk {

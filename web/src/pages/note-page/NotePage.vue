@@ -16,7 +16,7 @@ import GoneNote from './GoneNote.vue'
 import NotePane from './NotePane.vue'
 import { useOpenNote } from './openNote'
 import PartMissing from './PartMissing.vue'
-import TrashedNote from './TrashedNote.vue'
+import { TrashedNote } from './parts'
 
 const props = defineProps<{ id: string; trashed: boolean }>()
 const currentList = useCurrentList()

@@ -27,7 +27,7 @@ vi.mock('@/data/saving/store', () => ({
 }))
 vi.mock('./NotePane.vue', () => ({ default: () => 'the note' }))
 vi.mock('./AskForAccess.vue', () => ({ default: () => 'ask' }))
-vi.mock('./TrashedNote.vue', () => ({ default: () => 'the note in the trash' }))
+vi.mock('./parts', () => ({ TrashedNote: () => 'the note in the trash' }))
 
 async function open(path: string) {
   session.value = undefined
