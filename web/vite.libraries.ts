@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
+import { languages } from './src/features/excalidraw/languages.ts'
 
 /** The service worker never keeps what is in this folder. */
 export const onDemand = 'assets/libraries'
@@ -18,11 +19,19 @@ const pdf = filesOf('pdf', 'pdfjs-dist', '', ['cmaps/*', 'standard_fonts/*', 'wa
 // Xiaolai has 13 MB, so the system's fonts draw Chinese, Japanese and Korean.
 const excalidraw = filesOf('excalidraw', '@excalidraw/excalidraw', 'dist/prod', ['fonts/!(Xiaolai)/*'])
 
-const noMermaid = '\0no-mermaid'
+const own = (name: string) => pathOf(`src/features/excalidraw/${name}.ts`)
+
+/** Modules that Excalidraw imports, and what it gets instead. */
+const standIns: [RegExp, string][] = [
+  [/^\.\/subset-(?:shared|worker)\.chunk\.js$/, own('wholeFonts')],
+  [/^@excalidraw\/mermaid-to-excalidraw$/, own('unused')],
+  [new RegExp(`^\\./locales/(?!(?:en|${Object.values(languages).join('|')})-).*\\.js$`), own('unused')],
+]
+
 const packages = '@excalidraw pdfjs-dist browser-fs-access canvas-roundrect-polyfill image-blob-reduce pica'.split(' ')
 
 export const isOfLibrary = (id: string): boolean =>
-  id === noMermaid || id.endsWith('/wholeFonts.ts') || packages.some((name) => id.includes(`/node_modules/${name}/`))
+  standIns.some(([, standIn]) => standIn === id) || packages.some((name) => id.includes(`/node_modules/${name}/`))
 
 const ownFonts = `new URL(/* @vite-ignore */ '../../${excalidraw.folder}/', import.meta.url).href`
 
@@ -37,13 +46,9 @@ export const libraries: Plugin = {
   enforce: 'pre',
   config: () => ({ define: { 'import.meta.env.VITE_PDF_FILES': JSON.stringify(pdf.folder) } }),
   resolveId: {
-    filter: { id: /^(?:@excalidraw\/mermaid-to-excalidraw|\.\/subset-(?:shared|worker)\.chunk\.js)$/ },
-    handler: (id) => (id.startsWith('@') ? noMermaid : pathOf('src/features/excalidraw/wholeFonts.ts')),
-  },
-  // Excalidraw has a second Mermaid. Without it, what is pasted stays text.
-  load: {
-    filter: { id: new RegExp(`^${noMermaid}$`) },
-    handler: () => 'export const parseMermaidToExcalidraw = () => Promise.reject(new Error("Mermaid is off"))',
+    filter: { id: /^(?:@excalidraw\/|\.\/subset-|\.\/locales\/)/ },
+    handler: (id, importer) =>
+      importer?.includes('/@excalidraw/') ? standIns.find(([name]) => name.test(id))?.[1] : null,
   },
   transform: {
     filter: { id: /@excalidraw\/excalidraw\/dist\/prod\//, code: 'https://esm.sh/' },

@@ -49,7 +49,7 @@ func parse(args []string, usage io.Writer) (Options, error) {
 	f.StringVar(&o.Push, "push", "", "push to this `registry`, such as registry.example.org/team, and write no archives")
 	f.StringVar(&archs, "arch", "", "amd64, arm64 or both with a comma (default both with -push, else this machine's)")
 	f.StringVar(&names, "images", "", "only these `images`, separated by commas or spaces")
-	f.Int64Var(&limit, "limit", 32, "the maximum compressed size of an image in `megabytes`")
+	f.Int64Var(&limit, "limit", 25, "the maximum compressed size of an image in `megabytes`")
 	if err := f.Parse(args); err != nil {
 		return Options{}, err
 	}

@@ -16,6 +16,8 @@ type Recipe struct {
 	Env         []string
 	// Web is the repository's folder whose build becomes /web in the image; empty for no web app.
 	Web string
+	// Allowance is by how many bytes the image may exceed the limit of all images.
+	Allowance int64
 }
 
 // Recipes returns all images, in the order of the output.
@@ -32,6 +34,7 @@ func Recipes() []Recipe {
 			Description: "Notes, shares, revisions and search of Noteworks",
 			Package:     "./services/note",
 			Ports:       []int{8081, 8082, 8083},
+			Allowance:   2 * megabyte, // it has PDFium
 		},
 		{
 			Name:        "gateway",
@@ -40,6 +43,7 @@ func Recipes() []Recipe {
 			Ports:       []int{8080, 8083},
 			Env:         []string{"WEB_DIR=/web"},
 			Web:         "web",
+			Allowance:   2 * megabyte, // it has PDF.js and Excalidraw
 		},
 		{
 			Name:        "operator",

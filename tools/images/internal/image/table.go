@@ -13,6 +13,7 @@ import (
 type row struct {
 	name, arch, digest string
 	packed, unpacked   int64
+	allowance          int64
 }
 
 type table []row
@@ -39,6 +40,7 @@ func (b *built) row() (row, error) {
 		return row{}, err
 	}
 	r := row{name: b.recipe.Name, arch: b.arch, digest: digest.String(), packed: m.Config.Size}
+	r.allowance = b.recipe.Allowance
 	layers, err := b.image.Layers()
 	if err != nil {
 		return row{}, err
@@ -77,7 +79,7 @@ func (t table) write(out io.Writer) error {
 func (t table) within(limit int64) error {
 	var all []error
 	for _, r := range t {
-		if r.packed > limit {
+		if limit := limit + r.allowance; r.packed > limit {
 			all = append(all, fmt.Errorf("%s for %s has %s compressed; the limit is %s", r.name, r.arch, inMegabytes(r.packed), inMegabytes(limit)))
 		}
 	}

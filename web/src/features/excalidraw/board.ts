@@ -7,6 +7,7 @@ import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import { adoptStyles } from '@/ui/styles'
 import ownStyles from './board.css?inline'
+import { languages } from './languages'
 import './wholeFonts' // Excalidraw would load it only to save, and there may be no network by then
 
 export type Elements = readonly ExcalidrawElement[]
@@ -15,8 +16,6 @@ export interface Board {
   elements(): Elements
   close(): void
 }
-
-const languages: Record<string, string> = { de: 'de-DE', es: 'es-ES', fr: 'fr-FR' }
 
 /** What was deleted must not be in a file that others get. Pictures and frames can come from a stranger's file. */
 const kept = (elements: Elements) =>
