@@ -31,7 +31,8 @@ type inFiles struct {
 }
 
 // A file counts if the note has it, and its present text has its address. As in selectByPostings, access comes first.
-var selectInFiles = `-- SELECT file_texts
+func selectInFiles() string {
+	return `-- SELECT file_texts
 with found as (
 	select hash, array_agg(word.at::int - 1) as words
 	from unnest(:'words'::text[]::tsquery[]) with ordinality word (terms, at), file_text_matches(word.terms)
@@ -54,6 +55,7 @@ select held.note_id, linked.files from held, lateral (
 			and fits_trash(trashed_at, trashed_with, owner_id, trashed_by, :'person', :'selection')) end as files
 	offset 0) linked
 where linked.files is not null limit :'limit'`
+}
 
 // addFiles adds to the hits what the files of the selected notes have, and remembers those in l.files.
 func (l searcher) addFiles(hits []hit) ([]hit, error) {
@@ -98,7 +100,7 @@ func (l searcher) findFiles() error {
 		}
 		l.files[id] = found
 		return nil
-	}, selectInFiles, args)
+	}, selectInFiles(), args)
 }
 
 // inFile returns a tsquery for each word, for the files without an excluded word. Nearly every file has a word with a
