@@ -104,7 +104,7 @@ func attack(t *testing.T) *attacked {
 	live := a.watch(a.bob, "")
 	a.waitForAll(live)
 	a.kid, a.key = a.signingKey()
-	a.before = a.everything()
+	a.remember()
 	return a
 }
 
@@ -198,6 +198,15 @@ func (a *attacked) waitForAll(live *client.Live) {
 	a.must(a.ann.Share(a.ctx(), n.ID, a.bob.User().ID, "viewer"))
 	a.cursor = a.waitFor(live, "note.v1.NoteShared", n.ID).Cursor
 	live.Close()
+}
+
+// remember sets what must not change. It waits for the text of files, which a job reads.
+func (a *attacked) remember() {
+	a.t.Helper()
+	servicetest.Eventually(a.t, "the files are read", func() bool {
+		a.before = a.everything()
+		return !strings.Contains(a.before, `"search":"waiting"`)
+	})
 }
 
 // everything returns all data that people can read in both workspaces.

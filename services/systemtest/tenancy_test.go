@@ -19,7 +19,7 @@ func TestNoRouteReachesAcrossWorkspaces(t *testing.T) {
 	member := client.New(a.other.url(), nil)
 	a.must(member.Register(a.ctx(), "max@other.example", "Max", password))
 	own := a.furnish(a.other, a.mallory, member)
-	a.before = a.everything()
+	a.remember()
 	// The slug is in the title of the note, and in the other addresses.
 	secrets := []string{a.slug, "bob@example.com", a.ann.User().ID, a.gus.User().ID, a.editors, a.secret}
 	for name, id := range a.ids {

@@ -19,13 +19,18 @@ import (
 // views are the answers of the API, by person and path. A refusal is its status.
 type views map[string]map[string]any
 
-// answers asks for everything as each person, until nothing of expected is missing.
+// answers asks for everything as each person, until nothing of expected is missing, and a job has read all files.
 func answers(t *testing.T, site string, k keys, expected views) views {
 	t.Helper()
 	people, got := signIn(t, site, k), views{}
 	eventually(t, func() string {
 		for email, c := range people {
 			got[email] = seenBy(t, c, k.Written)
+			for path, answer := range got[email] {
+				if slices.Contains(fieldOfItems(answer, "search"), "waiting") {
+					return "a file is not read: " + path
+				}
+			}
 		}
 		return strings.Join(missing("", expected, got), "\n")
 	})
