@@ -107,6 +107,17 @@ func TestTheTextOfAContentIsKeptOnceAndGoesWithItsLastFile(t *testing.T) {
 	}
 }
 
+func TestAnEmptyFileDoesNotWaitToBeRead(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Lease", "")
+	ann.attaches(n, "empty.txt", []byte{})
+	list := read[noterest.FileList](ann.do("GET", notes+"/"+n.Id+"/files", nil).Want(http.StatusOK))
+	if state := *list.Items[0].Search; state != "no-text" {
+		t.Errorf("it is %s", state)
+	}
+}
+
 func TestTheHistoryHasEachFileThatAnotherOneReplaced(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

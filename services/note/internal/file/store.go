@@ -151,8 +151,13 @@ func addOutcomes(tx *gorm.DB, all []File) error {
 	}
 	outcomes, err := filetext.Outcomes(tx, hashes)
 	for i, f := range all {
-		if all[i].Search = outcomes[string(f.Hash)]; !extract.Reads(f.Type) {
+		switch {
+		case !extract.Reads(f.Type):
 			all[i].Search = extract.Unsupported
+		case f.Size == 0: // it gets no piece, whose arrival would start the job
+			all[i].Search = extract.NoText
+		default:
+			all[i].Search = outcomes[string(f.Hash)]
 		}
 	}
 	return err
