@@ -20,7 +20,8 @@ let board: Board | undefined
 async function open() {
   state.value = 'loading'
   try {
-    const { elementsIn, showBoard } = await import('./board')
+    // Excalidraw would load the second only to save, and there may be no network by then.
+    const [{ elementsIn, showBoard }] = await Promise.all([import('./board'), import('./wholeFonts')])
     const elements = props.unsaved ?? (props.read ? await elementsIn(await props.read()) : [])
     if (!host.value) return
     board = showBoard(host.value, elements, { language: locale.value, isDark: isDark() }, (now) => {

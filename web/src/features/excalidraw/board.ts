@@ -8,7 +8,6 @@ import { createRoot } from 'react-dom/client'
 import { adoptStyles } from '@/ui/styles'
 import ownStyles from './board.css?inline'
 import { languages } from './languages'
-import './wholeFonts' // Excalidraw would load it only to save, and there may be no network by then
 
 export type Elements = readonly ExcalidrawElement[]
 
