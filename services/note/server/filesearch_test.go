@@ -109,9 +109,11 @@ func TestTheTextOfAContentIsKeptOnceAndGoesWithItsLastFile(t *testing.T) {
 
 func TestAnEmptyFileDoesNotWaitToBeRead(t *testing.T) {
 	t.Parallel()
-	ann := newWorkspace(t).person("Ann")
+	w := newWorkspace(t)
+	ann := w.person("Ann")
 	n := ann.writes("Lease", "")
 	ann.attaches(n, "empty.txt", []byte{})
+	w.done("extract-texts")
 	list := read[noterest.FileList](ann.do("GET", notes+"/"+n.Id+"/files", nil).Want(http.StatusOK))
 	if state := *list.Items[0].Search; state != "no-text" {
 		t.Errorf("it is %s", state)

@@ -59,7 +59,10 @@ select $1, $2, $3, $4, $5, $6, 0, coalesce($7, ''::bytea), case when exists (
 		if err != nil {
 			return File{}, err
 		}
-		return started, s.Storage.CheckRoom(started.Size - started.Received)
+		if err := s.Storage.CheckRoom(started.Size - started.Received); err != nil {
+			return File{}, err
+		}
+		return started, readIfComplete(tx, started)
 	})
 }
 
@@ -97,23 +100,25 @@ func (s Store) AddPiece(ctx context.Context, actor note.Actor, id ID, piece []by
 			return File{}, fmt.Errorf("update file %s: %w", id, err)
 		}
 		if f.Complete() {
-			doubled, err := s.complete(f, pieces)
+			doubled, err := s.Storage.Complete(pieces, string(f.ID), f.Hash)
 			if err != nil {
 				return File{}, fmt.Errorf("complete file %s: %w", id, err)
 			}
 			more.Bytes -= doubled
 		}
+		if err := readIfComplete(tx, f); err != nil {
+			return File{}, err
+		}
 		return f, usage.Add(tx, actor.Workspace, usage.FilesShard, more)
 	})
 }
 
-// complete returns how many bytes are not stored, because an equal file has them.
-func (s Store) complete(f File, pieces storage.Pieces) (int64, error) {
-	doubled, err := s.Storage.Complete(pieces, string(f.ID), f.Hash)
-	if err == nil && extract.Reads(f.Type) {
-		err = filetext.Later(pieces.Tx)
+// readIfComplete adds the job that reads the text of f, once all of it has arrived.
+func readIfComplete(tx *gorm.DB, f File) error {
+	if !f.Complete() || !extract.Reads(f.Type) {
+		return nil
 	}
-	return doubled, err
+	return filetext.Later(tx)
 }
 
 // File returns a file, if the actor may do want with the note that it was added to.
@@ -151,12 +156,8 @@ func addOutcomes(tx *gorm.DB, all []File) error {
 	}
 	outcomes, err := filetext.Outcomes(tx, hashes)
 	for i, f := range all {
-		switch {
-		case !extract.Reads(f.Type):
-			all[i].Search = extract.Unsupported
-		case f.Size == 0: // it gets no piece, whose arrival would start the job
-			all[i].Search = extract.NoText
-		default:
+		all[i].Search = extract.Unsupported
+		if extract.Reads(f.Type) {
 			all[i].Search = outcomes[string(f.Hash)]
 		}
 	}
