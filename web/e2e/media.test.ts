@@ -188,3 +188,27 @@ it('an address becomes an embed by a click, and a reader loads it by another', a
   await button(ann, 'Show as link').click()
   expect(await ann.text()).toBe(`[${address} by Ann](${address})`)
 })
+
+it('an embed keeps what its page has not saved while the writer scrolls far away and types', async () => {
+  const ann = await signedUp('Ann')
+  await ann.page.route('https://www.loom.com/**', (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<title>Film</title><input aria-label="Remark">' }),
+  )
+  await ann.writes('Long', '')
+  await ann.insertsMarkdown(`[Film](https://www.loom.com/share/0a1b "embed")${'\n\nA line.'.repeat(600)}`)
+  await press(ann, 'ControlOrMeta+Home')
+  const load = button(ann, 'Show the content from www.loom.com')
+  await load.click()
+  const remark = ann.page.frameLocator('iframe').getByLabel('Remark')
+  await remark.fill('Not saved')
+  await ann.screenshot('media-embed-dock')
+  await ann.body.focus()
+  await press(ann, 'ControlOrMeta+End')
+  await ann.page.keyboard.type(' More.')
+  await load.waitFor({ state: 'detached' })
+  await press(ann, 'ControlOrMeta+f', 'Escape')
+  await ann.screenshot('media-embed-dock-end')
+  expect(await remark.inputValue()).toBe('Not saved')
+  await button(ann, 'Close').click()
+  await ann.page.locator('iframe').waitFor({ state: 'detached' })
+})

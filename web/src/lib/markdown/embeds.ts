@@ -4,24 +4,30 @@ import { frameFor } from './providers'
 
 export const embedTitle = 'embed'
 
-/** A frame tells its host who reads the note, so it loads only after a click. */
-export function embedOf(frame: URL): HTMLElement {
+export function pageOf(frame: URL): HTMLIFrameElement {
+  const page = document.createElement('iframe')
+  page.setAttribute('sandbox', 'allow-scripts allow-same-origin allow-forms allow-popups allow-presentation')
+  page.allow = 'fullscreen; encrypted-media; picture-in-picture'
+  page.referrerPolicy = 'strict-origin' // YouTube plays nothing without it
+  page.title = t('embed.title', { host: frame.host })
+  page.src = frame.href
+  return page
+}
+
+/** A frame tells its host who reads the note, so it loads only after a click: in the button's place, or by `load`. */
+export function embedOf(frame: URL, load?: () => void): HTMLElement {
   const holder = Object.assign(document.createElement('span'), { className: 'embed' })
   const button = Object.assign(document.createElement('button'), { type: 'button' })
   const { host } = frame
   // The label is no text of the note: people select and search that.
   button.ariaLabel = t('embed.load', { host })
   button.title = t('embed.why', { host })
-  button.onclick = () => {
-    const page = document.createElement('iframe')
-    page.setAttribute('sandbox', 'allow-scripts allow-same-origin allow-forms allow-popups allow-presentation')
-    page.allow = 'fullscreen; encrypted-media; picture-in-picture'
-    page.referrerPolicy = 'strict-origin' // YouTube plays nothing without it
-    page.title = t('embed.title', { host })
-    page.src = frame.href
+  const loadHere = () => {
+    const page = pageOf(frame)
     holder.replaceChildren(page)
     page.focus()
   }
+  button.onclick = load ?? loadHere
   holder.append(button)
   return holder
 }

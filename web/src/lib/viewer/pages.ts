@@ -1,4 +1,5 @@
 // The pages of a PDF, below each other. Only those near the screen are drawn.
+// PDF.js's default build runs only in the newest browsers; `legacy` brings what the others lack.
 import * as pdfjs from 'pdfjs-dist/legacy/build/pdf.mjs'
 import worker from 'pdfjs-dist/legacy/build/pdf.worker.min.mjs?url'
 import { base } from '@/api/base'
