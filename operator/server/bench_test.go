@@ -54,7 +54,7 @@ func (w *world) runCounted() (writes *atomic.Int64, stop func()) {
 // BenchmarkSharedWorkspaces measures the operator against its targets. The API server and etcd run
 // on the same machine, and the replacement of the user service in the same process:
 //
-//	make bench-operator
+//	make bench-go RUN=SharedWorkspaces PKG=./operator/server
 //
 // FLEET is the number of workspaces without changes; default 2000.
 func BenchmarkSharedWorkspaces(b *testing.B) {
@@ -122,6 +122,30 @@ func BenchmarkSharedWorkspaces(b *testing.B) {
 		<-time.After(3 * settle)
 		b.ReportMetric(float64(writes.Load()), "writes-after-restart")
 		stop()
+	}
+}
+
+// BenchmarkWaits is a part of `make bench-waits`: the time until a workspace is ready, beside none and beside 500.
+func BenchmarkWaits(b *testing.B) {
+	w := startWorld(b, "ROUTE_KIND=none", "USAGE_INTERVAL=1m")
+	_, stop := w.runCounted()
+	defer stop()
+	ready, created := w.watchReady(), 0
+	apply := func() {
+		created++
+		name := fmt.Sprint("team", created)
+		w.create(name)
+		ready.wait(name)
+	}
+	for _, fleet := range []int{1, 500} {
+		for created < fleet {
+			apply()
+		}
+		b.Run(fmt.Sprint(fleet, "/apply a workspace"), func(b *testing.B) {
+			for b.Loop() {
+				apply()
+			}
+		})
 	}
 }
 

@@ -1,8 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state'
-import { Client } from '@modelcontextprotocol/sdk/client/index.js'
-import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { api } from './api'
+import { connect } from './mcp'
 import { eventually, newAccount, stack, sharedBrowser } from './world'
 
 const { signedUp } = sharedBrowser({ worker: false })
@@ -10,19 +9,6 @@ const { signedUp } = sharedBrowser({ worker: false })
 interface Read {
   body: string
   version: number
-}
-
-/** Connects a client that we did not write. It checks each answer against the tool's schema. */
-async function connect(address: string, token: string) {
-  const client = new Client({ name: 'test', version: '1' })
-  await client.connect(new StreamableHTTPClientTransport(new URL(address), { requestInit: { headers: { Authorization: `Bearer ${token}` } } }))
-  onTestFinished(() => client.close())
-  await client.listTools()
-  return async <T>(name: string, args: Record<string, unknown>): Promise<T> => {
-    const result = await client.callTool({ name, arguments: args })
-    expect(result.isError, JSON.stringify(result.content)).toBeFalsy()
-    return result.structuredContent as T
-  }
 }
 
 /** Somebody who types letters at the end of their own line, each from the version that they have just read. */

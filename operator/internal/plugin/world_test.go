@@ -20,15 +20,15 @@ func TestMain(m *testing.M) {
 
 // world is a namespace on an API server without an operator and without nodes.
 type world struct {
-	*testing.T
+	testing.TB
 	*apitest.World
 	namespace string
 	typed     string // on standard input
 }
 
-func startWorld(t *testing.T) *world {
+func startWorld(t testing.TB) *world {
 	t.Helper()
-	w := &world{T: t, World: apitest.Start(t)}
+	w := &world{TB: t, World: apitest.Start(t)}
 	w.namespace = w.Namespace(t)
 	return w
 }
