@@ -8,7 +8,7 @@
 //     metric names its kind.
 //   - A job runs in a span of its cause's trace. Its transactions take turns with those of requests.
 //   - Row-level security hides the jobs of other workspaces.
-//   - Nothing sends NOTIFY, which would serialise commits. Workers poll.
+//   - Nothing sends NOTIFY, which would serialise commits. A runner polls, with one query at rest.
 //
 // The arguments of a job hold ids and no text. Imports River, gorm, pgx and the internal packages
 // background, fairqueue, pg, retry and telemetry.

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -154,6 +155,54 @@ func TestAPeriodicJobRunsAtTheStartInEachWorkspace(t *testing.T) {
 	})
 	w.runner.InEach(time.Hour, greet{}, func(context.Context) ([]string, error) { return []string{w.workspace}, nil })
 	servicetest.Start(t, w.runner)
+	if got := <-ran; got != w.workspace {
+		t.Errorf("it ran in %s", got)
+	}
+}
+
+func TestARunnerRestsWithoutJobsAndWakesUpForTheNext(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	ran := make(chan string)
+	job.Handle(w.runner, job.Short, func(_ context.Context, _ string, j greet) error {
+		ran <- j.Who
+		return nil
+	})
+	servicetest.Start(t, w.runner)
+	w.add(t.Context(), "ann")
+	<-ran
+	w.db.Await(t, "select count(*) from river_leader", 1)
+	w.db.Await(t, "select count(*) from river_job where state <> 'completed'", 0)
+	w.db.Exec(t, "update river_job set finalized_at = now() - interval '1 hour'")
+	w.db.Await(t, "select count(*) from river_leader", 0)
+
+	w.add(t.Context(), "ben")
+	if got := <-ran; got != "ben" {
+		t.Errorf("it greets %s", got)
+	}
+}
+
+func TestAPeriodicJobRunsAgainWhenAWorkspaceNeedsIt(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	ran := make(chan string, 1)
+	job.Handle(w.runner, job.Short, func(_ context.Context, workspace string, _ greet) error {
+		select {
+		case ran <- workspace:
+		default:
+		}
+		return nil
+	})
+	var isNeeded atomic.Bool
+	w.runner.InEach(10*time.Millisecond, greet{}, func(context.Context) (workspaces []string, _ error) {
+		if isNeeded.Load() {
+			workspaces = append(workspaces, w.workspace)
+		}
+		return workspaces, nil
+	})
+	servicetest.Start(t, w.runner)
+	w.db.Await(t, "select count(*) from river_job where state = 'completed'", 1) // that of the start
+	isNeeded.Store(true)
 	if got := <-ran; got != w.workspace {
 		t.Errorf("it ran in %s", got)
 	}

@@ -1,14 +1,15 @@
 package job
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"time"
 
-	"github.com/jackc/pgx/v5"
 	"github.com/riverqueue/river"
 	"github.com/riverqueue/river/riverdriver/riverpgxv5"
 	"github.com/riverqueue/river/rivertype"
@@ -84,44 +85,6 @@ func register[J Job](r *Runner, j J, timeout time.Duration, do func(ctx context.
 	river.AddWorkerArgs(r.workers, j, &worker[J]{runner: r, timeout: timeout, do: do})
 }
 
-// Every runs do when a replica starts, and then on one replica at each interval. It belongs to no
-// workspace.
-func (r *Runner) Every(interval time.Duration, kind string, do func(context.Context) error) {
-	s := schedule{kind: kind, interval: interval}
-	r.periodic = append(r.periodic, s)
-	register(r, s, Short, func(ctx context.Context, _ string, _ schedule) error { return do(ctx) })
-}
-
-// InEach is Every for a job that runs in each of the workspaces that find returns.
-func (r *Runner) InEach(interval time.Duration, j Job, find func(context.Context) ([]string, error)) {
-	r.Every(interval, "schedule-"+j.Kind(), func(ctx context.Context) error {
-		workspaces, err := find(ctx)
-		for _, w := range workspaces {
-			err = errors.Join(err, r.db.InWorkspace(ctx, w, func(tx *gorm.DB) error { return AddOnce(tx, j) }))
-		}
-		return err
-	})
-}
-
-// schedule is a periodic job.
-type schedule struct {
-	kind     string
-	interval time.Duration
-}
-
-// Kind implements Job.
-func (s schedule) Kind() string { return s.kind }
-
-// Queue implements Job.
-func (schedule) Queue() string { return Default }
-
-// InsertOpts keeps a second job from waiting beside one that is not finished.
-func (schedule) InsertOpts() river.InsertOpts {
-	return river.InsertOpts{MaxAttempts: maxAttempts, UniqueOpts: river.UniqueOpts{ByState: []rivertype.JobState{
-		rivertype.JobStateAvailable, rivertype.JobStatePending, rivertype.JobStateRetryable, rivertype.JobStateRunning, rivertype.JobStateScheduled,
-	}}}
-}
-
 func (r *Runner) run(ctx context.Context) {
 	pool, err := r.db.OpenPool(ctx, 2, map[string]string{"noteworks.jobs": "on"})
 	if err != nil {
@@ -136,23 +99,23 @@ func (r *Runner) run(ctx context.Context) {
 	}
 	defer r.meter.observe(pool)()
 	again := retry.Policy{FirstPause: 100 * time.Millisecond, MaxPause: 2 * time.Second}
-	if again.Do(ctx, func() error { return r.start(ctx, client) }) == nil {
-		<-client.Stopped() // the end of ctx stops it, and cancels the jobs that run
-	}
-}
-
-// start adds the periodic jobs itself: River would do so only if this replica becomes the leader.
-func (r *Runner) start(ctx context.Context, client *river.Client[pgx.Tx]) error {
+	var schedules sync.WaitGroup
+	defer schedules.Wait()
 	for _, s := range r.periodic {
-		if _, err := client.Insert(ctx, s, nil); err != nil {
-			return err
+		if again.Do(ctx, func() error { return s.add(ctx, client) }) == nil {
+			schedules.Go(func() { s.keep(ctx, client) })
 		}
 	}
-	return client.Start(ctx)
+	interval := cmp.Or(r.PollInterval, time.Second)
+	for ctx.Err() == nil {
+		if awaitJobs(ctx, pool, interval) != nil || runJobs(ctx, pool, client) != nil {
+			retry.Wait(ctx, interval) // the service logs that the database is away
+		}
+	}
 }
 
 func (r *Runner) config() *river.Config {
-	cfg := &river.Config{
+	return &river.Config{
 		Workers: r.workers, Queues: r.queues, Logger: slog.New(muted{r.log.Handler()}),
 		PollOnly: true, FetchCooldown: 10 * time.Millisecond, FetchPollInterval: r.PollInterval,
 		// During an upgrade, a newer replica may add other kinds. An older leader still discards such a job if it
@@ -162,11 +125,6 @@ func (r *Runner) config() *river.Config {
 		CompletedJobRetentionPeriod: time.Minute,
 		ReindexerSchedule:           river.NeverSchedule(), // the service's role owns no index
 	}
-	for _, s := range r.periodic {
-		construct := func() (river.JobArgs, *river.InsertOpts) { return s, nil }
-		cfg.PeriodicJobs = append(cfg.PeriodicJobs, river.NewPeriodicJob(river.PeriodicInterval(s.interval), construct, nil))
-	}
-	return cfg
 }
 
 // polling is a driver without LISTEN and NOTIFY.
