@@ -19,30 +19,33 @@ func OnLatest[M proto.Message](in *Inbox, interval time.Duration, handle func(ct
 }
 
 // OnReplaced handles the events that OnLatest skips, for the part of their work that needs each of them.
+// They wait with the latest one, and share its transaction.
 func OnReplaced[M proto.Message](in *Inbox, handle func(ctx context.Context, tx Tx, m M) error) {
 	in.replaced[typeOf[M]()] = decoding(handle)
 }
 
-// maxResting limits the keys that rest; events of others are handled at once. NATS delivers nothing
-// more while 1,024 events are not acknowledged.
-const maxResting = 512
+// maxResting limits the keys that rest, and maxReplaced the replaced events that wait; others are handled at once.
+// NATS delivers nothing more while 1,024 events are not acknowledged.
+const maxResting, maxReplaced = 512, 256
 
 // throttle holds back the events of OnLatest during one session.
 type throttle struct {
 	intervals map[string]time.Duration // by event type
 	resting   map[subject]*rest
+	replaced  int // in all rests
 }
 
 type subject struct{ workspace, kind, key string }
 
 // rest is the time after an event of a key was handled.
 type rest struct {
-	until  time.Time
-	latest *job // nil if no event has arrived since
+	until    time.Time
+	latest   *job // nil if no event has arrived since
+	replaced []*job
 }
 
-// pass returns the jobs to process now: those that need not wait, those that have waited long enough,
-// and, without their handler, those that a later one has replaced.
+// pass returns the jobs to process now: those that need not wait, and those that have waited long enough.
+// Those that a later one has replaced lose their handler.
 func (t *throttle) pass(arrived []*job, now time.Time) (jobs []*job) {
 	for _, j := range arrived {
 		r := t.restOf(j)
@@ -53,8 +56,13 @@ func (t *throttle) pass(arrived []*job, now time.Time) (jobs []*job) {
 		if r.latest == nil || r.latest.Seq < j.Seq {
 			r.latest, j = j, r.latest
 		}
-		if j != nil && j.Seq != r.latest.Seq { // acknowledging a second delivery would end the one that waits
-			r.latest.replace(j)
+		if j == nil || j.Seq == r.latest.Seq { // acknowledging a second delivery would end the one that waits
+			continue
+		}
+		r.latest.replace(j)
+		if t.replaced < maxReplaced {
+			r.replaced, t.replaced = append(r.replaced, j), t.replaced+1
+		} else {
 			jobs = append(jobs, j)
 		}
 	}
@@ -64,7 +72,7 @@ func (t *throttle) pass(arrived []*job, now time.Time) (jobs []*job) {
 		case r.latest == nil:
 			delete(t.resting, s)
 		default:
-			jobs = append(jobs, r.latest)
+			jobs, t.replaced = append(append(jobs, r.replaced...), r.latest), t.replaced-len(r.replaced)
 			*r = rest{until: now.Add(t.intervals[s.kind])}
 		}
 	}
@@ -113,8 +121,10 @@ func (t *throttle) untilDue(ctx context.Context) (context.Context, context.Cance
 // giveBack returns the events that wait to NATS, for the next session or another replica.
 func (t *throttle) giveBack() {
 	for _, r := range t.resting {
-		if r.latest != nil {
-			_ = r.latest.Retry(0) // if this fails, the event is delivered again after AckWait
+		for _, j := range append(r.replaced, r.latest) {
+			if j != nil {
+				_ = j.Retry(0) // if this fails, the event is delivered again after AckWait
+			}
 		}
 	}
 }

@@ -34,6 +34,31 @@ func TestOfManyEventsOfAKeyFewAreHandledAndTheLastAlways(t *testing.T) {
 	w.drained(t)
 }
 
+func TestReplacedEventsWaitWithTheLatestAndNoneIsLost(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	start := func(interval time.Duration) *inbox.Inbox {
+		in := inbox.New(w.DB, w.nats.Bus(t, "note", telemetry.Discard()), config(), telemetry.Discard())
+		handle := func(_ context.Context, tx inbox.Tx, m *notev1.NoteChanged) error { return record(tx, m.GetTitle()) }
+		inbox.OnLatest(in, interval, handle)
+		inbox.OnReplaced(in, handle)
+		servicetest.Start(t, in)
+		return in
+	}
+	first := start(time.Hour)
+	w.send(t, "note", "a")
+	w.Await(t, "select count(*) from effects", 1)
+	w.send(t, "note", "b", "c", "d")
+	w.send(t, "other", "x")
+	w.Await(t, "select count(*) from effects where key = 'other'", 1)
+	if got := w.values(t, "note"); !slices.Equal(got, []string{"a"}) {
+		t.Fatalf("handled %v before the interval was over", got)
+	}
+	kill(first)
+	start(time.Millisecond)
+	w.Await(t, "select count(distinct value) from effects where key = 'note'", 4)
+}
+
 func TestAnEventThatWaitsHoldsUpNoOtherKeyAndSurvivesItsReplica(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -28,7 +28,7 @@ const selectFollowers = `-- SELECT follows
 select json_build_object('note', n.id, 'person', f.person_id, 'top', f.top_id, 'since', f.since, 'known', (
 	select to_json(k) from followed_changes k
 	where own(k.workspace_id) and k.note_id = n.id and k.person_id = f.person_id))
-from unnest(:'notes'::uuid[]) n (id), follows_in(n.id) f
+from unnest((select :'notes'::uuid[])) n (id), follows_in(n.id) f
 where exists (select from follows where own(workspace_id))
 	and f.follows and (select max(role) from roles_in(n.id, f.person_id)) > 0`
 
