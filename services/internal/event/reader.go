@@ -40,8 +40,12 @@ const (
 )
 
 // heartbeatFor returns the interval of a session's heartbeats. The first one arrives a round trip
-// late, and the client gives up after two intervals, so a slow network needs a longer one.
-func heartbeatFor(roundTrip time.Duration) time.Duration {
+// late, and the client gives up after two intervals, so a slow network needs a longer one. A server in
+// this process has no network or cluster that could fail silently.
+func (b *Bus) heartbeatFor(roundTrip time.Duration) time.Duration {
+	if b.cfg.InProcess != nil {
+		return pullExpiry / 2
+	}
 	return min(max(pullHeartbeat, 2*roundTrip), pullExpiry/2)
 }
 
@@ -312,8 +316,8 @@ func (r *Reader) begin(connection uint64, consumer jetstream.Consumer, roundTrip
 	s.stop = unwatch
 	go s.watch(changed)
 	consuming, err := consumer.Consume(s.take,
-		jetstream.PullMaxMessages(pullMessages), jetstream.PullExpiry(pullExpiry), jetstream.PullHeartbeat(heartbeatFor(roundTrip)),
-		jetstream.ConsumeErrHandler(s.failed))
+		jetstream.PullMaxMessages(pullMessages), jetstream.PullExpiry(pullExpiry),
+		jetstream.PullHeartbeat(r.bus.heartbeatFor(roundTrip)), jetstream.ConsumeErrHandler(s.failed))
 	if err != nil {
 		s.end(err)
 		unwatch()

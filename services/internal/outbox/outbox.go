@@ -17,7 +17,7 @@
 // them. It waits for no gateway: one that has fallen behind notices the gap, and tells its clients to resync. A
 // database that was recovered to an earlier time uses positions again, which gateways recognise by the events' times.
 //
-// Imports gorm, pgx and the internal packages event, pg and telemetry. Knows nothing of users or
+// Imports gorm, pgx and the internal packages background, event, pg and telemetry. Knows nothing of users or
 // notes.
 package outbox
 
@@ -51,7 +51,8 @@ type Config struct {
 	Source string
 
 	// PollInterval is the interval at which the relay reads the outbox without a wake-up (1 s). It only
-	// finds what a replica committed just before it crashed or lost NATS.
+	// finds what a replica committed just before it crashed or lost NATS. At rest, it grows to half of
+	// AuditInterval.
 	PollInterval time.Duration
 	// StandbyInterval is the interval at which a standby replica tries to become the relay (500
 	// ms).

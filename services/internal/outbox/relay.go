@@ -11,6 +11,7 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 	"go.opentelemetry.io/otel/trace"
 
+	"noteworks.dev/services/internal/background"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/telemetry"
 )
@@ -34,6 +35,7 @@ type relay struct {
 	next    event.Cursor // the cursor after the last event given to the chain
 	acked   cursorBox    // the cursor acknowledged by the stream
 	backlog event.Cursor // the end of what was committed when the chain began, or when the relay last fell behind
+	worked  time.Time    // when the chain began, or last got an event
 	rotated time.Time
 	audited time.Time
 	rows    []event.Event
@@ -100,7 +102,7 @@ func (r *relay) chain(ctx context.Context) error {
 	}
 	r.known, r.next = true, end.Cursor
 	r.acked.store(end.Cursor)
-	r.audited = time.Time{}
+	r.audited, r.worked = time.Time{}, time.Now()
 	return r.pump(ctx, chain)
 }
 
@@ -147,7 +149,7 @@ func (r *relay) pump(ctx context.Context, chain *event.Chain) error {
 		if more || forgetting || r.inspected.IsZero() {
 			continue
 		}
-		if err := r.await(ctx, chain, poll.C); err != nil {
+		if err := r.await(ctx, chain, poll); err != nil {
 			return err
 		}
 	}
@@ -155,7 +157,7 @@ func (r *relay) pump(ctx context.Context, chain *event.Chain) error {
 
 // await returns when the relay must read the outbox. Until then it publishes events that it
 // receives in memory.
-func (r *relay) await(ctx context.Context, chain *event.Chain, poll <-chan time.Time) error {
+func (r *relay) await(ctx context.Context, chain *event.Chain, poll *time.Ticker) error {
 	for {
 		select {
 		case e := <-r.handed:
@@ -165,7 +167,8 @@ func (r *relay) await(ctx context.Context, chain *event.Chain, poll <-chan time.
 			}
 		case <-r.woken:
 			return nil
-		case <-poll:
+		case <-poll.C:
+			poll.Reset(background.Pause(r.worked, r.cfg.PollInterval, r.cfg.AuditInterval/2))
 			if !chain.Unbroken() {
 				return errors.Join(event.ErrDisconnected, chain.Err())
 			}
@@ -230,7 +233,7 @@ func (r *relay) publish(ctx context.Context, chain *event.Chain, e event.Event) 
 	if err := chain.Publish(ctx, e, done); err != nil {
 		return err
 	}
-	r.next = cursor
+	r.next, r.worked = cursor, time.Now()
 	r.allowance -= int64(e.Size()) //nolint:gosec // at most 1 MiB
 	return nil
 }

@@ -35,7 +35,8 @@ func poolConfig(cfg Config, tel *telemetry.Telemetry) (*pgxpool.Config, error) {
 	poolCfg.MaxConns = cfg.MaxConns
 	poolCfg.MaxConnLifetime = 30 * time.Minute
 	poolCfg.MaxConnLifetimeJitter = 5 * time.Minute
-	poolCfg.MaxConnIdleTime = 5 * time.Minute
+	// A connection takes 3 to 15 MB of the server's memory.
+	poolCfg.MaxConnIdleTime, poolCfg.HealthCheckPeriod = time.Minute, 15*time.Second
 	poolCfg.PingTimeout = cfg.AcquireTimeout // of a connection that was idle for a second
 	poolCfg.BeforeConnect = cfg.renew(tel.Log)
 	poolCfg.AfterConnect = registerTypes

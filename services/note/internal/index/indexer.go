@@ -21,8 +21,9 @@ import (
 )
 
 const (
-	// pollInterval is how often an idle indexer looks for retries, and for the marks of other replicas.
-	pollInterval = 2 * time.Second
+	// pollInterval is how often an idle indexer looks for retries, and for the marks of other replicas. At
+	// rest, it grows to maxPollInterval.
+	pollInterval, maxPollInterval = 2 * time.Second, 10 * time.Second
 	// failurePause follows a turn that failed, or whose workspace another replica was indexing.
 	failurePause = 100 * time.Millisecond
 )
@@ -39,6 +40,7 @@ type Indexer struct {
 	tel    *telemetry.Telemetry
 	log    *slog.Logger
 	marked chan struct{}
+	worked time.Time // when it started, or last found a mark
 	// turnTimeout ends a turn whose database has vanished without closing the connection.
 	turnTimeout time.Duration
 }
@@ -75,6 +77,7 @@ func (x *Indexer) run(ctx context.Context) {
 	ctx = pg.DespiteFreeze(ctx) // the target of a move builds its index before it opens
 	changes := &rotation{lastPerson: map[note.WorkspaceID]uuid.UUID{}}
 	bulk := &rotation{bulk: true, lastPerson: map[note.WorkspaceID]uuid.UUID{}}
+	x.worked = time.Now()
 	var bulkDue time.Time // bulk marks are rare, so not every change looks for them
 	for ctx.Err() == nil {
 		afterChanges := x.advance(ctx, changes)
@@ -101,8 +104,9 @@ func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
 	}
 	if workspace == "" {
 		clear(r.lastPerson)
-		return pollInterval
+		return background.Pause(x.worked, pollInterval, maxPollInterval)
 	}
+	x.worked = time.Now()
 	t := turn{
 		extractors: x.Extractors, tracer: x.tel.Tracer(), outbox: x.db.Outbox,
 		workspace: workspace, bulk: r.bulk, person: r.lastPerson[workspace],
