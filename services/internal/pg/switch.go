@@ -9,7 +9,9 @@ import (
 // setWorkspace applies until the transaction ends. It also makes PostgreSQL use one generic plan
 // for each statement. Otherwise PostgreSQL plans statements with short arrays each time, which
 // costs more than running them.
-const setWorkspace = "select set_config('noteworks.workspace_id', $1, true), set_config('plan_cache_mode', 'force_generic_plan', true)"
+const setWorkspace = "select set_config('noteworks.workspace_id', $1, true), " + genericPlans
+
+const genericPlans = "set_config('plan_cache_mode', 'force_generic_plan', true)"
 
 // SwitchWorkspace sets the workspace for the rest of a transaction of Tx. Only the inbox needs it,
 // because it handles events of several workspaces in one transaction. Use InWorkspace elsewhere.

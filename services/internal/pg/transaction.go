@@ -35,7 +35,18 @@ func (db *DB) InWorkspace(ctx context.Context, workspaceID string, fn func(tx *g
 	if ctx.Value(despiteFreezeKey{}) != nil {
 		begin += ", " + despiteFreeze
 	}
+	if ctx.Value(plannedOnceKey{}) != nil {
+		begin += ", " + genericPlans
+	}
 	return db.transact(ctx, begin, fn)
+}
+
+type plannedOnceKey struct{}
+
+// PlannedOnce returns a context whose transactions of InWorkspace keep one plan for each statement. Planning a read
+// can take ten times as long as running it. The plan must suit all arguments.
+func PlannedOnce(ctx context.Context) context.Context {
+	return context.WithValue(ctx, plannedOnceKey{}, true)
 }
 
 func checkWorkspace(id string) error {

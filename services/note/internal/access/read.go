@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -110,10 +111,18 @@ func Check(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act) error {
 	return err
 }
 
+// selectNote hides its arguments in a subquery. Otherwise PostgreSQL plans each call, which takes ten times as long as
+// running it.
+func selectNote(body string) string {
+	return `select ` + NoteColumns(body) + `, ` + ViewColumns("wanted.person") + `
+from (select $1::uuid as id, $2::uuid as person offset 0) wanted, lateral (
+	select * from notes n where own(n.workspace_id) and n.id = wanted.id and ` + Sees("wanted.id", "wanted.person") + `
+	offset 0) n`
+}
+
 func read(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act, body string) (note.Access, error) {
 	a, found, err := postgres.Row(tx, func(s postgres.Scanner) (a note.Access, err error) { return a, Scan(s, &a) },
-		`select `+NoteColumns(body)+`, `+ViewColumns("$2")+` from notes n
-			where own(n.workspace_id) and n.id = $1 and `+Sees("$1", "$2"), id, actor.Person)
+		selectNote(body), id, actor.Person)
 	if err != nil {
 		return note.Access{}, fmt.Errorf("read note %s: %w", id, err)
 	}
@@ -134,12 +143,14 @@ type Notes struct{ DB *postgres.DB }
 
 // Read returns a note as the actor sees it, if they may do want.
 func (n Notes) Read(ctx context.Context, actor note.Actor, id note.ID, want note.Act) (note.Access, error) {
-	return postgres.Get(ctx, n.DB, actor.Workspace, func(tx *gorm.DB) (note.Access, error) { return Read(tx, actor, id, want) })
+	return postgres.Get(pg.PlannedOnce(ctx), n.DB, actor.Workspace, func(tx *gorm.DB) (note.Access, error) {
+		return Read(tx, actor, id, want)
+	})
 }
 
 // Above returns the notes above one that the actor sees, the highest first, as far as they see them.
 func (n Notes) Above(ctx context.Context, actor note.Actor, id note.ID) ([]Title, error) {
-	return postgres.Get(ctx, n.DB, actor.Workspace, func(tx *gorm.DB) ([]Title, error) {
+	return postgres.Get(pg.PlannedOnce(ctx), n.DB, actor.Workspace, func(tx *gorm.DB) ([]Title, error) {
 		if err := Check(tx, actor, id, note.ToReadTrashed); err != nil {
 			return nil, err
 		}

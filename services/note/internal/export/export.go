@@ -20,6 +20,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/change"
@@ -81,6 +82,7 @@ func (e *Exporter) archive(ctx context.Context, actor note.Actor, audited note.I
 
 // Write writes the zip file. Notes that disappear meanwhile are left out.
 func (a *Archive) Write(ctx context.Context, to io.Writer) error {
+	ctx = pg.PlannedOnce(ctx)
 	z := zip.NewWriter(to)
 	for _, id := range a.notes {
 		one, err := access.Notes{DB: a.from.DB}.Read(ctx, a.actor, id, note.ToRead)

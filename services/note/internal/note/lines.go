@@ -29,18 +29,26 @@ func Lines(body string) iter.Seq[Line] {
 		for text := range strings.Lines(body) {
 			line := Line{Text: text, Offset: offset, Fenced: fence != ""}
 			offset += len(text)
-			if marks := fenceLine.FindStringSubmatch(text); marks != nil && fence == "" {
-				fence = marks[1]
-			} else if marks != nil && strings.HasPrefix(marks[1], fence) {
-				fence = ""
-			}
-			start := Beginning(text, 2*ExcerptLength) // the pattern is slow on a long line
-			if found := headingLine.FindStringSubmatch(start); found != nil && fence == "" {
-				line.Level, line.Heading = len(found[1]), Beginning(found[2], ExcerptLength)
+			if rest := strings.TrimLeft(text, " "); rest != "" && strings.IndexByte("`~#", rest[0]) >= 0 {
+				fence = line.readMarks(fence)
 			}
 			if !yield(line) {
 				return
 			}
 		}
 	}
+}
+
+// readMarks reads a line that may be a heading or a fence. It returns the fence that is open after it.
+func (l *Line) readMarks(fence string) string {
+	if marks := fenceLine.FindStringSubmatch(l.Text); marks != nil && fence == "" {
+		return marks[1]
+	} else if marks != nil && strings.HasPrefix(marks[1], fence) {
+		return ""
+	}
+	start := Beginning(l.Text, 2*ExcerptLength) // the pattern is slow on a long line
+	if found := headingLine.FindStringSubmatch(start); found != nil && fence == "" {
+		l.Level, l.Heading = len(found[1]), Beginning(found[2], ExcerptLength)
+	}
+	return fence
 }

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/frontmatter"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/index"
@@ -39,7 +40,7 @@ type Page struct {
 // List returns a page of the selected notes that the actor sees. With words, the best come first.
 func (s Notes) List(ctx context.Context, actor note.Actor, selection listing.Selection) (Page, error) {
 	selection.Now = s.DB.Now()
-	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (page Page, err error) {
+	page, err := postgres.Get(pg.PlannedOnce(ctx), s.DB, actor.Workspace, func(tx *gorm.DB) (page Page, err error) {
 		l, err := listing.New(tx, actor, selection)
 		if err != nil {
 			return page, err
