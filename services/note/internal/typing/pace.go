@@ -12,7 +12,7 @@ const (
 	busyWrites, writeDelay = 12, 2 * time.Millisecond
 	// From busyRate keystrokes a second, transactions begin typingDelay apart. A transaction costs as much
 	// as several edits in it, and people have their own keystrokes on their screens already.
-	busyRate, typingDelay = 40, 30 * time.Millisecond
+	busyRate, typingDelay = 300, 10 * time.Millisecond
 	// busyTypists exempts a script or a pair, however fast: each waits for its last edit, so a delay
 	// would only slow them down.
 	busyTypists = 3

@@ -27,9 +27,9 @@ func TestTransactionsArePacedOnlyWhileATeamTypes(t *testing.T) {
 		decide            func(*locked, *plan) error
 		want              time.Duration
 	}{
-		"twenty people type":       {people: 20, perSecond: 100, want: typingDelay},
-		"five people type":         {people: 5, perSecond: 25},
-		"a pair holds keys down":   {people: 2, perSecond: 60},
+		"a hundred people type":    {people: 100, perSecond: 500, want: typingDelay},
+		"twenty people type":       {people: 20, perSecond: 100},
+		"a pair of scripts types":  {people: 2, perSecond: 500},
 		"scripts save whole texts": {people: 20, perSecond: 500, decide: replace},
 	} {
 		synctest.Test(t, func(t *testing.T) {
