@@ -7,6 +7,7 @@ import { usePhone } from '@/ui/media'
 import { useNewNote } from '@/features/actions/newNote'
 import InboxLink from '@/features/inbox/InboxLink.vue'
 import { boardOf } from '@/features/layout/board'
+import { useFirstFrame } from '@/features/layout/firstFrame'
 import { useShell } from '@/features/layout/panels'
 import { useSession } from '@/data/session/store'
 import { useCurrentList } from '@/data/cache/currentList'
@@ -23,6 +24,7 @@ const route = useRoute()
 const currentList = useCurrentList()
 const shell = useShell()
 const phone = usePhone()
+const firstFrame = useFirstFrame()
 const newNote = useNewNote()
 const session = useSession()
 watch(route, () => currentList.follow(route), { immediate: true })
@@ -69,7 +71,7 @@ const showNote = computed(() => !phone.value || !!id.value)
           <SquarePen class="size-4.5" aria-hidden="true" />
         </IconButton>
       </header>
-      <NoteList v-model:selected="selected" :current-id="id" />
+      <NoteList v-if="firstFrame.isOver" v-model:selected="selected" :current-id="id" />
       <FirstSteps v-if="session.user?.role === 'owner' && currentList.filter.view === 'all' && !currentList.filter.tag" />
       <DeviceStatus v-if="currentList.filter.view === 'pinned'" class="shrink-0 border-t border-line px-4 py-3" />
       <TagDialog v-if="renaming" :rename="currentList.filter.tag" @close="renaming = false" />

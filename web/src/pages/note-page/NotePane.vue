@@ -20,6 +20,7 @@ import NoteChildren from '@/features/tree/NoteChildren.vue'
 import NotePath from '@/features/tree/NotePath.vue'
 import NoteStatus from '@/features/trust/NoteStatus.vue'
 import RetiredNotice from '@/features/trust/RetiredNotice.vue'
+import { useFirstFrame } from '@/features/layout/firstFrame'
 import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
 import { useNotePlace } from '@/features/place/note'
@@ -47,6 +48,7 @@ const live = useLive()
 const notices = useNotices()
 const modes = useModes()
 const phone = usePhone()
+const firstFrame = useFirstFrame()
 const focus = useEditorFocus()
 const view = useSessionView(computed(() => props.session))
 
@@ -59,7 +61,8 @@ const titleIsAway = useScrolledAway(() => titleField.value?.$el)
 /** Where the history shows a version, in place of the note. */
 const stage = useTemplateRef<HTMLElement>('stage')
 const paneStyle = computed(() => ({ '--free-width': `${paneWidth.value - 64}px` }))
-const stageStyle = computed(() => ({ ...paneStyle.value, width: `${pane.value?.offsetWidth}px` }))
+/** Measuring makes the browser lay the page out, so it waits until the history can be open. */
+const stageStyle = computed(() => modes.rightRail && { ...paneStyle.value, width: `${pane.value?.offsetWidth}px` })
 const role = computed(() => props.note?.role ?? 'owner')
 const isEditor = computed(() => role.value === 'owner' || role.value === 'editor')
 const editsRetired = ref(false)
@@ -139,7 +142,14 @@ async function reveal(heading: { line: number; index: number }) {
 
 <template>
   <div v-if="view" class="flex min-w-0 flex-1 flex-col">
-    <NoteHeader :session="session" :note="note" :can-edit="canEdit" :shows-title="titleIsAway" />
+    <NoteHeader
+      v-if="firstFrame.isOver"
+      :session="session"
+      :note="note"
+      :can-edit="canEdit"
+      :shows-title="titleIsAway"
+    />
+    <div v-else class="h-14 shrink-0 border-b border-line" />
     <div class="panes relative flex min-h-0 flex-1" :class="{ 'with-comments': modes.rightRail === 'comments' }">
       <div
         ref="stage"

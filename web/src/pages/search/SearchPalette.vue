@@ -25,8 +25,8 @@ import { placeOf } from './place'
 
 type Entry = { kind: 'note'; id: string; note: NoteItem } | { kind: 'command'; id: string; command: Command }
 
-/** Milliseconds without a letter before a search starts. Most people type the next one sooner. */
-const pause = 280
+/** Milliseconds without a letter before a search starts. It saves requests only while somebody types fast. */
+const pause = 120
 const maxHits = 8
 
 const open = defineModel<boolean>('open', { required: true })

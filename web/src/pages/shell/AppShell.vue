@@ -11,6 +11,7 @@ import { useLive } from '@/data/live/store'
 import { useSession } from '@/data/session/store'
 import { isMissing, useWorkspace } from '@/data/session/workspace'
 import { useSettings } from '@/features/layout/settings'
+import { useFirstFrame } from '@/features/layout/firstFrame'
 import { useEditorFocus } from '@/features/layout/focus'
 import MoveDialogs from '@/features/tree/MoveDialogs.vue'
 import { useShell } from '@/features/layout/panels'
@@ -32,6 +33,7 @@ const SelfJoinBanner = defineAsyncComponent(() => import('../members/SelfJoinBan
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
 const shell = useShell()
+const firstFrame = useFirstFrame()
 const settings = useSettings()
 const newNote = useNewNote()
 const editorFocus = useEditorFocus()
@@ -79,21 +81,25 @@ function follow(event: MouseEvent) {
     <a href="#note" class="skip">{{ $t('app.skip') }}</a>
     <div class="flex min-h-0 flex-1">
       <div v-if="shell.railVisible" class="relative shrink-0 border-e border-line bg-sunken" :style="{ width: `${settings.saved.railWidth}px` }">
-        <LeftRail />
-        <RailResizer />
+        <template v-if="firstFrame.isOver">
+          <LeftRail />
+          <RailResizer />
+        </template>
       </div>
       <RailDrawer v-else-if="shell.narrow" />
       <RouterView />
     </div>
     <!-- At the bottom, so that the text above does not move. -->
-    <OpenDoorBanner v-if="session.can('manage-settings')" />
-    <WorkspaceNotices v-if="session.can('manage-settings')" />
-    <SelfJoinBanner v-if="session.can('share')" />
-    <NetworkBanner />
-    <SearchPalette v-model:open="shell.palette" />
-    <ShortcutList v-if="shortcutsAsked" v-model:open="shell.shortcuts" />
-    <MoveDialogs />
-    <SignOutDialog />
+    <template v-if="firstFrame.isOver">
+      <OpenDoorBanner v-if="session.can('manage-settings')" />
+      <WorkspaceNotices v-if="session.can('manage-settings')" />
+      <SelfJoinBanner v-if="session.can('share')" />
+      <NetworkBanner />
+      <SearchPalette v-model:open="shell.palette" />
+      <ShortcutList v-if="shortcutsAsked" v-model:open="shell.shortcuts" />
+      <MoveDialogs />
+      <SignOutDialog />
+    </template>
   </div>
 </template>
 
