@@ -57,7 +57,6 @@ async function withClients(input: Input) {
   await screen.person.signsIn()
   await screen.page.evaluate(() => navigator.serviceWorker.ready)
   const visitor = await Screen.of(await at(newAccount('Visitor'), { baseURL }))
-  await input.api('POST', `notes/${input.top}/links`, { role: 'viewer', site: 'handbook' })
   await visitor.page.goto('./s/handbook/')
   return { ...input, screen, visitor, call: await connect(`${baseURL}/mcp`, input.token) }
 }
@@ -72,14 +71,18 @@ it.runIf(ONLY !== 'compare')('measures each feature through each interface', { t
     for (const [name, feature] of Object.entries(features)) {
       if (!isChosen(`${way}: ${name}`)) continue
       for (const { settled } of inputs) await settled()
-      rows.push({ name, way, waits: await inTurns(inputs, rounds, feature) })
-      console.log(`${way}: ${name}: ${rows.at(-1)!.waits.map(figure).join(' and ')} ms`)
+      const waits = await inTurns(inputs, rounds, feature).catch((err: unknown) => {
+        expect.soft(String(err), `${way}: ${name}`).toBeUndefined()
+        return [NaN, NaN]
+      })
+      rows.push({ name, way, waits })
+      console.log(`${way}: ${name}: ${waits.map(figure).join(' and ')} ms`)
     }
   }
+  await measure('site', 3, site) // first, because a tree in the trash loses its site
   await measure('REST', 5, rest)
   await measure('MCP', 5, assistant)
   await measure('terminal', 3, terminal)
-  await measure('site', 3, site)
   await measure('app', 3, app)
   await measure('terminal', 1, terminalOnce)
   await measure('app', 1, appOnce)

@@ -18,16 +18,20 @@ async function goesTo(screen: Screen, path: string, ...sight: Sight): Promise<nu
   return screen.after(() => go(path), ...sight)
 }
 
-const page = (path: (input: In, round: number) => string, ...sight: Sight) => async (input: In, round: number) => {
-  await input.screen.opens('./settings', 'main')
-  return goesTo(input.screen, path(input, round), ...sight)
-}
+const page =
+  (path: (input: In, round: number) => string, ...sight: Sight) =>
+  async (input: In, round: number) => {
+    await input.screen.opens('./settings', 'main')
+    return goesTo(input.screen, path(input, round), ...sight)
+  }
 
 /** Opens the note first. */
-const inNote = (action: (screen: Screen) => Promise<number>) => async ({ screen, note }: In) => {
-  await screen.opens(`./n/${note}`, text)
-  return action(screen)
-}
+const inNote =
+  (action: (screen: Screen) => Promise<number>) =>
+  async ({ screen, note }: In) => {
+    await screen.opens(`./n/${note}`, text)
+    return action(screen)
+  }
 
 const exported = (format: 'Word' | 'HTML') =>
   inNote(({ person }) => timed(() => Promise.all([person.page.waitForEvent('download'), person.exports(format)])))

@@ -7,10 +7,12 @@ type In = Input & { call: Awaited<ReturnType<typeof connect>> }
 const tool = (name: string, args: (input: In, round: number) => Record<string, unknown>) => (input: In, n: number) =>
   timed(() => input.call(name, args(input, n)))
 
-const edit = (name: string) => async ({ api, call, note: id }: In) => {
-  const { version } = await api('GET', `notes/${id}`)
-  return timed(() => call(name, { id, version, edits: [{ old: lastLine, new: `More. ${lastLine}` }] }))
-}
+const edit =
+  (name: string) =>
+  async ({ api, call, note: id }: In) => {
+    const { version } = await api('GET', `notes/${id}`)
+    return timed(() => call(name, { id, version, edits: [{ old: lastLine, new: `More. ${lastLine}` }] }))
+  }
 
 export const assistant: Features<In> = {
   search: tool('search_notes', ({ queries }, round) => ({ query: queries[round] })),

@@ -15,7 +15,7 @@ const keys = 60
 const restSeconds = 60
 
 async function start(at: At, pages: Page[], checkout?: string): Promise<Build> {
-  const workspace = await startWorkspace(pages, checkout)
+  const workspace = await startWorkspace(pages, { checkout })
   const screen = await Screen.of(await at({ name: 'Owner', ...workspace.owner }, { baseURL: workspace.url }))
   await screen.person.signsIn()
   await screen.page.evaluate(() => navigator.serviceWorker.ready)
@@ -61,7 +61,11 @@ export async function compare(at: At, pages: Page[], checkouts: (string | undefi
   for (const build of builds) typists.push(await together(at, build))
   rows['CPU for a key, with two browsers in a note (ms)'] = await inTurns(typists, 3, (type) => type())
 
-  for (const page of builds[0]!.screen.page.context().browser()!.contexts().flatMap((one) => one.pages())) {
+  for (const page of builds[0]!.screen.page
+    .context()
+    .browser()!
+    .contexts()
+    .flatMap((one) => one.pages())) {
     await page.goto('about:blank')
   }
   await sleep(restSeconds * 1_000)

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 
 export interface Page {
@@ -7,13 +7,17 @@ export interface Page {
   body: string
 }
 
-/** The Markdown files of a folder, in the order of their paths. */
+/** The Markdown files of a folder that fit into a note, in the order of their paths. */
 export function pagesIn(folder: string): Page[] {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'))
-  return paths.sort().map((path) => {
-    const body = readFileSync(join(folder, path), 'utf8')
-    return { id: crypto.randomUUID(), title: /^# (.{1,100})/m.exec(body)?.[1]?.trim() || basename(path, '.md'), body }
-  })
+  const fits = (path: string) => statSync(join(folder, path)).size < 1e6
+  return paths
+    .filter(fits)
+    .sort()
+    .map((path) => {
+      const body = readFileSync(join(folder, path), 'utf8')
+      return { id: crypto.randomUUID(), title: /^# (.{1,100})/m.exec(body)?.[1]?.trim() || basename(path, '.md'), body }
+    })
 }
 
 /** So many of them, at even distances. */

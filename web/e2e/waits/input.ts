@@ -33,7 +33,7 @@ async function folderWith(pages: Page[]): Promise<string> {
 
 /** A workspace with these pages. The features that act on one note take the longest. */
 export async function startInput(pages: Page[]) {
-  const workspace = await startWorkspace(pages.map(withFeatures))
+  const workspace = await startWorkspace(pages.map(withFeatures), { site: 'handbook' })
   const { api, top } = workspace
   const longest = workspace.pages.reduce((a, b) => (a.body.length < b.body.length ? b : a))
   const viewOf = async (title: string, view: string) => {

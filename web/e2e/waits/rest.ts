@@ -1,3 +1,4 @@
+import type { TaskList } from '@/api/gen/note'
 import { type Features, firstLine, type Input, lastLine } from './input'
 import { timed } from './time'
 
@@ -26,10 +27,9 @@ export const rest: Features = {
   'create a note': ({ api, body, shelf }) => timed(() => api('POST', 'notes', { body, parentId: shelf })),
   'set a property': ({ api, note }, round) =>
     timed(() => api('PATCH', `notes/${note}/properties`, { name: `Rest${round}`, value: 'yes' })),
-  async 'tick a task'({ api, note }, round) {
-    const query = `tasks?person=anybody&below=${note}&done=${round % 2 > 0}`
-    const [task] = (await api<{ items: { ref: string }[] }>('GET', query)).items
-    return timed(() => api('PATCH', `notes/${note}/tasks`, { ref: task!.ref, done: round % 2 === 0 }))
+  async 'tick a task'({ api }) {
+    const [task] = (await api<TaskList>('GET', 'tasks?person=anybody')).items
+    return timed(() => api('PATCH', `notes/${task!.noteId}/tasks`, { ref: task!.ref, done: true }))
   },
   async comment({ api, note }) {
     const { version, body } = await api('GET', `notes/${note}`)
@@ -48,7 +48,10 @@ export const rest: Features = {
     const file = new Blob([body, String(round)])
     return timed(() => api('POST', `notes/${note}/files?name=a.txt&size=${file.size}`, file))
   },
-  'verify a note': toggle(({ note }) => `notes/${note}/verification`, {}),
+  async 'verify a note'({ send, signIn, note }) {
+    const session = await signIn()
+    return timed(() => send('PUT', `notes/${note}/verification`, {}, session))
+  },
   'lock a note': toggle(({ note }) => `notes/${note}/lock`),
   'retire a tree': toggle(({ top }) => `notes/${top}/retirement`, {}),
   'share a tree': toggle(({ top }) => `notes/${top}/groups/everybody`, { role: 'viewer' }),

@@ -38,7 +38,7 @@ export class Screen {
   }
 
   static async of(person: Person): Promise<Screen> {
-    person.mayComplain(/status of 404|img-src|Content Security Policy/) // a handbook's pictures are elsewhere
+    person.mayComplain(/status of 404|-src|Content Security Policy/) // a handbook has foreign pictures and styles
     await person.page.addInitScript(install)
     return new Screen(person)
   }
@@ -68,7 +68,7 @@ export class Screen {
 
   private async waited(): Promise<number> {
     const time = await this.page.evaluate(() => {
-      const late = new Promise<number>((_, fail) => setTimeout(() => fail(new Error('not shown')), 60_000))
+      const late = new Promise<number>((_, fail) => setTimeout(() => fail(new Error('not shown')), 20_000))
       return Promise.race([stopwatch.waited, late])
     })
     await this.quiet()

@@ -1,22 +1,22 @@
+import { shortId } from '../../src/api/shortId'
 import type { Features, Input } from './input'
 import type { Screen } from './screen'
 import { timed } from './time'
 
 type In = Input & { visitor: Screen }
 
-/** The pages of a site have the id of their note at the end of their address. */
-const pageOf = (note: string) => `./s/handbook/page-${Buffer.from(note.replaceAll('-', ''), 'hex').toString('base64url')}`
-
-const get = (name: string) => ({ url }: In) =>
-  timed(async () => {
-    const response = await fetch(`${url}/s/handbook/${name}`)
-    if (!response.ok) throw new Error(`${name}: ${response.status}`)
-    await response.text()
-  })
+const get =
+  (name: string) =>
+  ({ url }: In) =>
+    timed(async () => {
+      const response = await fetch(`${url}/s/handbook/${name}`)
+      if (!response.ok) throw new Error(`${name}: ${response.status}`)
+      await response.text()
+    })
 
 export const site: Features<In> = {
   'first page': ({ visitor }) => visitor.opens('./s/handbook/', '.site-children'),
-  'read a note': ({ visitor, note }) => visitor.opens(pageOf(note), '.prose'),
+  'read a note': ({ visitor, note }) => visitor.opens(`./s/handbook/${shortId(note)}`, '.prose'),
   async search({ visitor, queries }, round) {
     await visitor.page.keyboard.press('ControlOrMeta+k')
     await visitor.page.getByRole('searchbox').fill('')

@@ -6,7 +6,7 @@ import type { Features, Input } from './input'
 import { timed } from './time'
 
 function run({ url, token, body }: Input, ...args: string[]): Promise<number> {
-  const env = { ...process.env, NOTEWORKS_URL: url, NOTEWORKS_TOKEN: token, EDITOR: 'sed -i $aEdited.' }
+  const env = { ...process.env, NOTEWORKS_URL: url, NOTEWORKS_TOKEN: token, EDITOR: 'echo Edited. >>' }
   return timed(() => {
     const ended = promisify(execFile)(join(root, 'bin/noteworks'), args, { cwd: root, env, maxBuffer: Infinity })
     ended.child.stdin!.end(args[0] === 'new' ? body : '')

@@ -7,14 +7,15 @@ import { type Page, queriesFor } from './handbook'
 export type Workspace = Awaited<ReturnType<typeof startWorkspace>>
 
 /** Starts the program of a checkout, with the pages as the children of one note. */
-export async function startWorkspace(pages: Page[], checkout?: string) {
+export async function startWorkspace(pages: Page[], { checkout, site }: { checkout?: string; site?: string }) {
   const { stack, pid, stop } = await startStack({ OPS_PPROF: 'true' }, { checkout })
   onTestFinished(stop)
   let token = ''
 
-  async function send(method: string, path: string, body?: object): Promise<Response> {
+  async function send(method: string, path: string, body?: object, as = token): Promise<Response> {
     const isFile = body instanceof Blob
-    const headers = { authorization: `Bearer ${token}`, ...(!isFile && { 'content-type': 'application/json' }) }
+    const type = isFile ? 'application/octet-stream' : 'application/json'
+    const headers = { authorization: `Bearer ${as}`, 'content-type': type }
     const request = { method, headers, body: isFile ? body : JSON.stringify(body) }
     const response = await fetch(`${stack.url}/api/v1/${path}`, request)
     if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`)
@@ -30,10 +31,14 @@ export async function startWorkspace(pages: Page[], checkout?: string) {
     await eventually(async () => expect((await search(title)).items[0]?.title).toBe(title), 600_000)
   }
 
-  token = (await api<{ accessToken: string }>('POST', 'auth/login', stack.owner)).accessToken
-  token = (await api<{ token: string }>('POST', 'me/tokens', { name: 'waits', scope: 'write', expiresInDays: 1 })).token
+  /** For what an API token may not do. */
+  const signIn = async () => (await api<{ accessToken: string }>('POST', 'auth/login', stack.owner)).accessToken
+
+  token = await signIn()
   const top = await api('POST', 'notes', { title: 'Handbook' })
+  if (site) await api('POST', `notes/${top.id}/links`, { role: 'viewer', site })
+  token = (await api<{ token: string }>('POST', 'me/tokens', { name: 'waits', scope: 'write', expiresInDays: 1 })).token
   for (const page of pages) await api('POST', 'notes', { ...page, parentId: top.id })
   await settled()
-  return { ...stack, pid, token, pages, top: top.id, queries: queriesFor(pages), send, api, search, settled }
+  return { ...stack, pid, token, pages, top: top.id, queries: queriesFor(pages), send, api, search, settled, signIn }
 }
