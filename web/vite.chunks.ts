@@ -33,6 +33,7 @@ const chunks: Record<string, string[]> = {
     'lib/markdown/copy.ts',
     'lib/markdown/diagrams.ts',
     'lib/markdown/embeds.ts',
+    'ui/element.ts',
     'ui/file.ts',
   ],
   codemirror: ['lib/markdown/code.ts', '@codemirror/autocomplete/dist/index.js'],
