@@ -35,8 +35,9 @@ func poolConfig(cfg Config, tel *telemetry.Telemetry) (*pgxpool.Config, error) {
 	poolCfg.MaxConns = cfg.MaxConns
 	poolCfg.MaxConnLifetime = 30 * time.Minute
 	poolCfg.MaxConnLifetimeJitter = 5 * time.Minute
-	// A connection takes 3 to 15 MB of the server's memory.
-	poolCfg.MaxConnIdleTime, poolCfg.HealthCheckPeriod = time.Minute, 15*time.Second
+	// A connection takes 3 to 15 MB of the server's memory. Each check reorders the idle ones, so more frequent checks
+	// would let the polls keep more of them open.
+	poolCfg.MaxConnIdleTime, poolCfg.HealthCheckPeriod = 30*time.Second, 30*time.Second
 	poolCfg.PingTimeout = cfg.AcquireTimeout // of a connection that was idle for a second
 	poolCfg.BeforeConnect = cfg.renew(tel.Log)
 	poolCfg.AfterConnect = registerTypes
