@@ -37,7 +37,7 @@ function report(mark: string, title: string, labels: number, [head, ...rows]: st
   const rule = head!.map((_, n) => (n < labels ? '---' : '---:'))
   const text = `${title}\n\n${[head!, rule, ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`
   console.log(text)
-  if (!DOCS || ONLY) return
+  if (!DOCS || (ONLY && ONLY !== mark)) return
   const manual = join(root, 'docs/reference/performance.md')
   writeFileSync(manual, readFileSync(manual, 'utf8').replace(new RegExp(`(?<=<!-- ${mark} -->\\n)[^<]*`), text))
 }
