@@ -36,13 +36,25 @@ export class Masked {
 
   private withoutBlocks(source: string): string {
     if (!/```|~~~|^(?: {4}|\t)/m.test(source)) return source
-    const [tokens, lines] = [[] as Token[], source.split('\n')]
-    markdown.block.parse(source, markdown, {}, tokens)
-    for (const { type, map } of tokens) {
-      if (type === 'fence' || type === 'code_block') for (let at = map![0]; at < map![1]; at++) lines[at] = this.hide(lines[at] ?? '')
+    const lines = source.split('\n')
+    for (const [from, to] of codeBlocksIn(source)) {
+      for (let at = from; at < to; at++) lines[at] = this.hide(lines[at] ?? '')
     }
     return lines.join('\n')
   }
+}
+
+/** An import masks each text several times in a row, and parsing it takes most of that time. */
+let last: { source: string; blocks: [from: number, to: number][] } | undefined
+
+/** The lines of the blocks of code. */
+function codeBlocksIn(source: string) {
+  if (last?.source !== source) {
+    const tokens: Token[] = []
+    markdown.block.parse(source, markdown, {}, tokens)
+    last = { source, blocks: tokens.filter(({ type }) => /^(?:fence|code_block)$/.test(type)).map(({ map }) => map!) }
+  }
+  return last.blocks
 }
 
 /** For each line, whether it belongs to a block of code between fences, however far that is indented. */

@@ -19,16 +19,26 @@ function lossesOf(found: Found, { text, aside = '', addresses, structure, isSour
   const tokens = isSource && !structure ? [] : markdown.parse(body, {})
   const [wanted, there] = [wordsIn(text), wordsIn(isSource ? body : textOf(tokens))]
   const links = addresses.length || structure?.pictures ? linksIn(body) : []
+  // Most notes have all words in their order, which is quick to see.
+  const isWhole = isSubsequence(wanted, there)
   const all = [...there, ...wordsIn([title, ...tags, properties, hiddenComments].join(' '))]
-  const lacking = [...lackingWords([...wanted, ...wordsIn(aside)], all), ...lackingAddresses(addresses, links, body)]
+  const words = isWhole && !aside ? [] : lackingWords([...wanted, ...wordsIn(aside)], all)
+  const lacking = [...words, ...lackingAddresses(addresses, links, body)]
+  const order = () =>
+    isSource ? lostOrder(wordsIn(withoutAddresses(text)), wordsIn(withoutAddresses(body))) : lostOrder(wanted, there)
   return [
     ...(lacking.length ? [{ why: 'partly', cause: 'lacking', detail: someOf(lacking) } as const] : []),
     ...(structure ? lostStructure(structure, { ...structureOf(tokens), pictures: links.filter(({ isPicture }) => isPicture).length }, title) : []),
-    ...(isSource ? lostOrder(wordsIn(withoutAddresses(text)), wordsIn(withoutAddresses(body))) : lostOrder(wanted, there)),
+    ...(isWhole ? [] : order()),
   ]
 }
 
 const withoutAddresses = (source: string) => source.replace(/\]\([^()\s]*\)/g, ' ')
+
+function isSubsequence(part: string[], whole: string[]): boolean {
+  let at = 0
+  return part.every((word) => (at = whole.indexOf(word, at) + 1) > 0)
+}
 
 function lackingWords(wanted: string[], there: string[]): string[] {
   const left = new Map<string, number>()
