@@ -39,14 +39,14 @@ const (
 	pullHeartbeat     = time.Second
 )
 
-// heartbeatFor returns the interval of a session's heartbeats. The first one arrives a round trip
-// late, and the client gives up after two intervals, so a slow network needs a longer one. A server in
+// timesFor returns how long a session's pull request lasts, and the interval of its heartbeats. The first one arrives
+// a round trip late, and the client gives up after two intervals, so a slow network needs a longer one. A server in
 // this process has no network or cluster that could fail silently.
-func (b *Bus) heartbeatFor(roundTrip time.Duration) time.Duration {
+func (b *Bus) timesFor(roundTrip time.Duration) (expiry, heartbeat time.Duration) {
 	if b.cfg.InProcess != nil {
-		return pullExpiry / 2
+		return time.Minute, time.Minute / 2
 	}
-	return min(max(pullHeartbeat, 2*roundTrip), pullExpiry/2)
+	return pullExpiry, min(max(pullHeartbeat, 2*roundTrip), pullExpiry/2)
 }
 
 // Mark identifies the newest message that took effect: its position and its id. If the stream still
@@ -315,9 +315,10 @@ func (r *Reader) begin(connection uint64, consumer jetstream.Consumer, roundTrip
 	changed, unwatch := r.bus.watch()
 	s.stop = unwatch
 	go s.watch(changed)
+	expiry, heartbeat := r.bus.timesFor(roundTrip)
 	consuming, err := consumer.Consume(s.take,
-		jetstream.PullMaxMessages(pullMessages), jetstream.PullExpiry(pullExpiry),
-		jetstream.PullHeartbeat(r.bus.heartbeatFor(roundTrip)), jetstream.ConsumeErrHandler(s.failed))
+		jetstream.PullMaxMessages(pullMessages), jetstream.PullExpiry(expiry), jetstream.PullHeartbeat(heartbeat),
+		jetstream.ConsumeErrHandler(s.failed))
 	if err != nil {
 		s.end(err)
 		unwatch()

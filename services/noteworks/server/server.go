@@ -15,7 +15,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"sync/atomic"
 	"time"
 
@@ -94,7 +93,7 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 		return s.explainFullDisk(err)
 	}
 	s.welcome(stdout)
-	debug.FreeOSMemory() // the start has hashed passwords, and nothing else makes an idle program collect that
+	go program.ReturnMemory(ctx)
 	failure := s.explainFullDisk(s.postgres.KeepRunning(ctx))
 	say(stdout, "\nstopping")
 	within, cancel := context.WithTimeout(context.Background(), stopTimeout)
