@@ -32,14 +32,15 @@ function handbook() {
 
 const figure = (value: number) => value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 1 : 0 })
 
-/** Prints a table whose first `labels` columns are text. */
+/** Prints a table whose first `labels` columns are text. The manual gets its first rows. */
 function report(mark: string, title: string, labels: number, [head, ...rows]: string[][]): void {
   const rule = head!.map((_, n) => (n < labels ? '---' : '---:'))
-  const text = `${title}\n\n${[head!, rule, ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`
-  console.log(text)
+  const textOf = (some: string[][]) =>
+    `${title}\n\n${[head!, rule, ...some].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`
+  console.log(textOf(rows))
   if (!DOCS || (ONLY && ONLY !== mark)) return
-  const manual = join(root, 'docs/reference/performance.md')
-  writeFileSync(manual, readFileSync(manual, 'utf8').replace(new RegExp(`(?<=<!-- ${mark} -->\\n)[^<]*`), text))
+  const [manual, place] = [join(root, 'docs/reference/performance.md'), new RegExp(`(?<=<!-- ${mark} -->\\n)[^<]*`)]
+  writeFileSync(manual, readFileSync(manual, 'utf8').replace(place, textOf(rows.slice(0, 15))))
 }
 
 it.runIf(isChosen('compare'))('measures what people meet most often', { timeout }, async () => {
