@@ -15,7 +15,12 @@ var viewFence = regexp.MustCompile("(?:```|~~~)[ \t]*" + viewLanguage)
 
 // MayHaveView is much faster than ReplaceViews.
 func MayHaveView(text string) bool {
-	return strings.Contains(text, viewLanguage) && viewFence.MatchString(text)
+	for line := range strings.Lines(text) { // the pattern is slow, and many texts have the word
+		if strings.Contains(line, viewLanguage) && viewFence.MatchString(line) {
+			return true
+		}
+	}
+	return false
 }
 
 // eachView visits the views of a text, and reports whether the parser has read all of it.

@@ -85,37 +85,37 @@ func (a *Archive) Write(ctx context.Context, to io.Writer) error {
 	ctx = pg.PlannedOnce(ctx)
 	z := zip.NewWriter(to)
 	for _, id := range a.notes {
-		one, err := access.Notes{DB: a.from.DB}.Read(ctx, a.actor, id, note.ToRead)
+		one, threads, err := a.read(ctx, id)
 		if errs.KindOf(err) == errs.KindNotFound {
 			continue
 		}
 		if err != nil {
 			return err
 		}
-		if err := a.writeNote(ctx, z, &one); err != nil {
+		if err := a.writeNote(ctx, z, &one, threads); err != nil {
 			return fmt.Errorf("export note %s: %w", one.ID, err)
 		}
 	}
 	return z.Close()
 }
 
-func (a *Archive) writeNote(ctx context.Context, z *zip.Writer, n *note.Access) error {
-	threads, err := thread.Threads{DB: a.from.DB}.List(ctx, a.actor, n.ID)
-	if errs.KindOf(err) == errs.KindNotFound {
-		return nil // the note has just disappeared
-	}
-	if err != nil {
-		return err
-	}
-	if a.paths[n.Parent] == "" { // a draft above it is not in the archive
-		above, err := postgres.Get(ctx, a.from.DB, a.actor.Workspace, func(tx *gorm.DB) (access.Path, error) {
-			return access.ReadPath(tx, n.ID)
-		})
-		if err != nil {
+// read returns a note with its threads, from one transaction.
+func (a *Archive) read(ctx context.Context, id note.ID) (n note.Access, threads []thread.Thread, err error) {
+	err = a.from.DB.In(ctx, a.actor.Workspace, func(tx *gorm.DB) (err error) {
+		if n, err = access.Read(tx, a.actor, id, note.ToRead); err != nil {
 			return err
 		}
+		if threads, err = thread.Of(tx, &n.Note); err != nil || a.paths[n.Parent] != "" {
+			return err
+		}
+		above, err := access.ReadPath(tx, id) // a draft above it is not in the archive
 		n.Draft = above.HasDraft()
-	}
+		return err
+	})
+	return n, threads, err
+}
+
+func (a *Archive) writeNote(ctx context.Context, z *zip.Writer, n *note.Access, threads []thread.Thread) error {
 	path := a.paths[n.ID]
 	body, files, err := a.relinkWithFiles(ctx, path, n.Body)
 	if err != nil {

@@ -34,9 +34,12 @@ func (s Threads) List(ctx context.Context, actor note.Actor, id note.ID) ([]Thre
 		if err != nil {
 			return nil, err
 		}
-		return read(tx, &n.Note, "")
+		return Of(tx, &n.Note)
 	})
 }
+
+// Of returns the threads of a note that the caller has read with its access.
+func Of(tx *gorm.DB, n *note.Note) ([]Thread, error) { return read(tx, n, "") }
 
 // Reserve waits for the memory to list the threads of a note. Call release when they are encoded.
 func (s Threads) Reserve(
