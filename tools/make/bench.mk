@@ -7,7 +7,7 @@ BENCH ?=
 
 .PHONY: bench-waits
 bench-waits: need-chromium ready $(API_SERVER) ## Time each feature through each interface: FOLDER=Markdown files, BEFORE=another checkout
-	@$(with_browser) FOLDER='$(abspath $(FOLDER))' BEFORE='$(abspath $(BEFORE))' \
+	@$(with_browser) FOLDER='$(abspath $(FOLDER))' BEFORE='$(abspath $(BEFORE))' OWN_STACKS=1 \
 		npm run --prefix web --silent bench -- waits
 
 .PHONY: bench

@@ -30,6 +30,8 @@ export default async function setup(project: TestProject) {
     project.provide('stack', { url: BASE_URL, owner: { email: OWNER_EMAIL, password: OWNER_PASSWORD } })
     return
   }
+  // A program that shares its pages of code with another one seems to need less memory.
+  if (process.env.OWN_STACKS) return project.provide('stack', { url: '', owner: { email: '', password: '' } })
   const { stack, stop } = await startStack({}, { more: process.env.KIND === 'pictures' ? demo : [] })
   project.provide('stack', stack)
   return stop
