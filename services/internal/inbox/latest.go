@@ -25,8 +25,9 @@ func OnReplaced[M proto.Message](in *Inbox, handle func(ctx context.Context, tx 
 }
 
 // maxResting limits the keys that rest, and maxReplaced the replaced events that wait; others are handled at once.
-// NATS delivers nothing more while 1,024 events are not acknowledged.
-const maxResting, maxReplaced = 512, 256
+// NATS delivers nothing more while 1,024 events are not acknowledged, by all replicas together. More
+// events than maxReplaced fill their batches anyway.
+const maxResting, maxReplaced = 512, 32
 
 // throttle holds back the events of OnLatest during one session.
 type throttle struct {
