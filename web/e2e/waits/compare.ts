@@ -11,7 +11,7 @@ import { startWorkspace, type Workspace } from './workspace'
 type At = ReturnType<typeof sharedBrowser>['at']
 type Build = Workspace & { screen: Screen }
 
-const keys = 60
+const [keys, typedSearches] = [60, 7]
 const restSeconds = 60
 
 async function start(at: At, pages: Page[], checkout?: string): Promise<Build> {
@@ -55,7 +55,9 @@ export async function compare(at: At, pages: Page[], checkouts: (string | undefi
   const searches = ({ search }: Build, round: number) => timed(() => search(queries[round]!))
   rows['a search request (ms)'] = await inTurns(builds, queries.length, searches)
   const types = ({ screen }: Build, round: number) => typedSearch(screen, queries[round]!)
-  rows['a typed search, from the last key to the hits (ms)'] = await inTurns(builds, 7, types)
+  const cpu = builds.map(({ pid }) => cpuOf(pid))
+  rows['a typed search, from the last key to the hits (ms)'] = await inTurns(builds, typedSearches, types)
+  rows['CPU meanwhile, for each (ms)'] = builds.map(({ pid }, n) => (cpuOf(pid) - cpu[n]!) / typedSearches)
 
   const typists = []
   for (const build of builds) typists.push(await together(at, build))

@@ -25,8 +25,12 @@ import { placeOf } from './place'
 
 type Entry = { kind: 'note'; id: string; note: NoteItem } | { kind: 'command'; id: string; command: Command }
 
-/** Milliseconds without a letter before a search starts. It saves requests only while somebody types fast. */
-const pause = 120
+/**
+ * Milliseconds without a letter before a search starts: three times as long as the last one took, within these limits.
+ * So a quick server searches for nearly every letter, and a busy one only when the person has finished.
+ */
+const [shortestPause, longestPause] = [120, 280]
+let pause = shortestPause
 const maxHits = 8
 
 const open = defineModel<boolean>('open', { required: true })
@@ -58,7 +62,10 @@ const query = useQuery<NoteItem[]>({
   queryKey: computed(() => keys.search(wanted.value, 'best')),
   queryFn: async ({ signal }) => {
     const q = wanted.value || undefined
-    const page = await findNotes(notes, { q, limit: q ? maxHits : 6 }, signal)
+    const began = performance.now()
+    const page = await findNotes(notes, { q, limit: q ? maxHits : 6 }, signal).finally(() => {
+      if (q) pause = Math.min(Math.max(3 * (performance.now() - began), shortestPause), longestPause)
+    })
     isFromDevice.value = !!page.isFromDevice
     return page.items
   },
