@@ -58,7 +58,7 @@ func TestOneRunWritesEveryTableOfTheDocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	const table = "New. Figures.\n\n|  | p95 |\n| --- | ---: |\n| a row | 7 |\n"
-	places := len(regexp.MustCompile(`<!-- \w+ -->`).FindAll(text, -1)) - 3 // the machine, peers and reading
+	places := len(regexp.MustCompile(`<!-- \w+ -->`).FindAll(text, -1)) - 4 // the machine, peers, compare and waits
 	if got := strings.Count(string(text), table); got != places || got != len(documented()) {
 		t.Errorf("%d of %d places have a new table:\n%s", got, places, text)
 	}

@@ -27,7 +27,8 @@ func crossing() map[string][]string {
 			"update outbox_forgotten", "from outbox_forgotten",
 			"delete from outbox_forgotten", "update outbox_forgotten",
 		},
-		// Metrics count all jobs, and periodic jobs find their workspaces.
+		// The runner asks whether any job is due, metrics count all jobs, and periodic jobs find their workspaces.
+		"internal/job/idle.go":               slices.Repeat([]string{"from river_job"}, 3),
 		"internal/job/meter.go":              {"join river_job"},
 		"note/internal/postgres/postgres.go": {"AcrossWorkspaces"},
 		"user/internal/postgres/postgres.go": {"AcrossWorkspaces"},
