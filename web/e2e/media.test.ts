@@ -177,7 +177,7 @@ it('an address becomes an embed by a click, and a reader loads it by another', a
   await load.waitFor()
   expect(asked).toEqual([])
   await load.click()
-  await ben.page.frameLocator('.embed iframe').getByText('The film').waitFor()
+  await ben.page.frameLocator('iframe').getByText('The film').waitFor()
   expect(asked).toEqual(['https://www.loom.com/embed/0a1b?t=5'])
   await ann.closesDialog()
   await button(ann, 'Show as link').click()
@@ -189,7 +189,7 @@ it('an address becomes an embed by a click, and a reader loads it by another', a
   expect(await ann.text()).toBe(`[${address} by Ann](${address})`)
 })
 
-it('an embed keeps what its page has not saved while the writer scrolls far away and types', async () => {
+it('an embed keeps what its page has not saved while the writer scrolls, types and changes the mode', async () => {
   const ann = await signedUp('Ann')
   await ann.page.route('https://www.loom.com/**', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<title>Film</title><input aria-label="Remark">' }),
@@ -208,6 +208,10 @@ it('an embed keeps what its page has not saved while the writer scrolls far away
   await load.waitFor({ state: 'detached' })
   await press(ann, 'ControlOrMeta+f', 'Escape')
   await ann.screenshot('media-embed-dock-end')
+  await ann.page.getByRole('button', { name: 'Read', exact: true }).click()
+  await load.click()
+  await ann.screenshot('media-embed-dock-read')
+  await ann.page.getByRole('button', { name: 'Write', exact: true }).click()
   expect(await remark.inputValue()).toBe('Not saved')
   await button(ann, 'Close').click()
   await ann.page.locator('iframe').waitFor({ state: 'detached' })

@@ -4,30 +4,32 @@ import { frameFor } from './providers'
 
 export const embedTitle = 'embed'
 
-export function pageOf(frame: URL): HTMLIFrameElement {
-  const page = document.createElement('iframe')
-  page.setAttribute('sandbox', 'allow-scripts allow-same-origin allow-forms allow-popups allow-presentation')
-  page.allow = 'fullscreen; encrypted-media; picture-in-picture'
-  page.referrerPolicy = 'strict-origin' // YouTube plays nothing without it
-  page.title = t('embed.title', { host: frame.host })
-  page.src = frame.href
-  return page
-}
+export const frameAttributes = (address: string) => ({
+  sandbox: 'allow-scripts allow-same-origin allow-forms allow-popups allow-presentation',
+  allow: 'fullscreen; encrypted-media; picture-in-picture',
+  referrerpolicy: 'strict-origin', // YouTube plays nothing without it
+  title: t('embed.title', { host: new URL(address).host }),
+  src: address,
+})
 
-/** A frame tells its host who reads the note, so it loads only after a click: in the button's place, or by `load`. */
-export function embedOf(frame: URL, load?: () => void): HTMLElement {
+/**
+ * A frame tells its host who reads the note, so it loads only after a click. It takes the button's place, unless an
+ * ancestor cancels the event "embed", which has the address, to load it elsewhere.
+ */
+export function embedOf(frame: URL): HTMLElement {
   const holder = Object.assign(document.createElement('span'), { className: 'embed' })
   const button = Object.assign(document.createElement('button'), { type: 'button' })
   const { host } = frame
   // The label is no text of the note: people select and search that.
   button.ariaLabel = t('embed.load', { host })
   button.title = t('embed.why', { host })
-  const loadHere = () => {
-    const page = pageOf(frame)
+  button.onclick = () => {
+    if (!button.dispatchEvent(new CustomEvent('embed', { detail: frame.href, bubbles: true, cancelable: true }))) return
+    const page = document.createElement('iframe')
+    for (const [name, value] of Object.entries(frameAttributes(frame.href))) page.setAttribute(name, value)
     holder.replaceChildren(page)
     page.focus()
   }
-  button.onclick = load ?? loadHere
   holder.append(button)
   return holder
 }

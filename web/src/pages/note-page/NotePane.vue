@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ListPlus } from '@lucide/vue'
-import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onBeforeUnmount, ref, shallowReactive, useTemplateRef, watch } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import SlottedText from '@/i18n/SlottedText.vue'
@@ -29,6 +29,7 @@ import NoteHeader from './NoteHeader.vue'
 import {
   CommentedView,
   ConflictNotice,
+  EmbedDock,
   MarkdownEditor,
   NoteFiles,
   PropertyForm,
@@ -133,6 +134,14 @@ watch(titleField, (field) => (isCopy ? field?.select() : isNew && field?.focus()
 
 usePassage(pane, () => (writing.value ? editor.value : reader.value))
 
+/** The addresses of the loaded embeds, and the buttons that loaded them. */
+const embeds = shallowReactive(new Map<string, HTMLElement>())
+function closeEmbed(address: string) {
+  const next = editor.value ?? embeds.get(address)
+  next?.focus()
+  embeds.delete(address)
+}
+
 async function reveal(heading: { line: number; index: number }) {
   await new Promise(requestAnimationFrame) // the address changes first, which saves the place for Back
   if (writing.value) editor.value?.revealLine(heading.line)
@@ -141,7 +150,7 @@ async function reveal(heading: { line: number; index: number }) {
 </script>
 
 <template>
-  <div v-if="view" class="flex min-w-0 flex-1 flex-col">
+  <div v-if="view" class="flex min-w-0 flex-1 flex-col" @embed.prevent="embeds.set($event.detail, $event.target)">
     <NoteHeader
       v-if="firstFrame.isOver"
       :session="session"
@@ -150,6 +159,7 @@ async function reveal(heading: { line: number; index: number }) {
       :shows-title="titleIsAway"
     />
     <div v-else class="h-14 shrink-0 border-b border-line" />
+    <EmbedDock v-if="embeds.size" :addresses="[...embeds.keys()]" @close="closeEmbed" />
     <div class="panes relative flex min-h-0 flex-1" :class="{ 'with-comments': modes.rightRail === 'comments' }">
       <div
         ref="stage"

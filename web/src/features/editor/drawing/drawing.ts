@@ -4,7 +4,6 @@ import { Decoration, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror
 import { IterMode } from '@lezer/common'
 import { treeUpTo } from '../marks/blocks'
 import { Canvas, type Draw, type Drawing, moved } from './canvas'
-import { dock } from './dock'
 import { formula } from './formula'
 import { links } from './links'
 import { drawMarks } from './marks'
@@ -117,4 +116,4 @@ function draw(view: EditorView): Drawing {
   return canvas.finish()
 }
 
-export const drawing: Extension = [plugin, wholeDrawings, pictureSelection, dock, theme]
+export const drawing: Extension = [plugin, wholeDrawings, pictureSelection, theme]

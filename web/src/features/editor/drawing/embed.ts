@@ -9,7 +9,6 @@ import { partOf } from '../marks/prefix'
 import { prefixAt } from '../marks/read'
 import { writesMarkdown } from '../repair/edit'
 import type { Draw } from './canvas'
-import { loadInDock } from './dock'
 
 /** The link or the address that a line consists of. */
 function linkInLine(state: EditorState, at: number) {
@@ -67,7 +66,7 @@ class Embed extends WidgetType {
     holder.append(button)
     const frame = frameFor(this.address)
     if (!frame) holder.dataset.hint = t('editor.embed.notAdmitted')
-    else if (this.isEmbed) holder.append(embedOf(frame, () => loadInDock(view, frame)))
+    else if (this.isEmbed) holder.append(embedOf(frame))
     return holder
   }
   override ignoreEvent(): boolean {
