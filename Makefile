@@ -48,7 +48,7 @@ ALSO ?=
 # How many percent of the processors `make test-stress` gets
 STRESS ?= 33
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= day sharing opening link site nothing-lost late tabs conflict imitation blocks boards editor comments search
+STORIES ?= day sharing opening link site nothing-lost late tabs conflict imitation editor search
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet. The tag nomsgpack leaves a large codec out of gin; a -tags on the command line
@@ -171,7 +171,7 @@ STAGES := test-generated lint test-faults test-race test-e2e test-full
 # The parts of `make test-all`. Each runs alone in a fresh clone, and is a job in .github/workflows/nightly.yml.
 PARTS := limits stress browsers systems inputs faults alerts upgrades drills cluster
 ALL_PARTS = $(sort $(patsubst PART_%,%,$(filter PART_%,$(.VARIABLES))))
-PART_limits := test-full test-race test-limits
+PART_limits := test-full test-race test-large test-limits
 PART_stress := test-stress 'test-race RACE="./services/note/... ./services/user/..."'
 PART_browsers := 'test-e2e STORIES= TIME_LIMITS=1'
 PART_systems := test-portable test-workflows test-monitoring test-images test-upgrade test-oldest-postgres test-proxies
@@ -231,16 +231,23 @@ test-short: $(POSTGRES) ## The Go part of `make test`
 	@$(say) 'Go tests (the first time, compiling takes minutes)'
 	@$(call go_test,short,-short $(GOTEST) $(PKG))
 
-# The tests that test-short skipped, or ran in a small form; test-race has those of its packages. Many build and start a
-# program, and Go's cache of results would not see that it has changed.
+# test-race has the long tests of its packages. Many build and start a program, and Go's cache of results would not see
+# that it has changed.
 .PHONY: test-long
-test-long: tools ## The tests that `make test` skips or runs in a small form
+test-long test-race: export SAMPLED := 1
+test-long: tools ## The tests that `make test` skips
 	@[ -f '$(REPORTS)/short.json' ] || $(MAKE) test-short
 	@$(say) 'long Go tests'
 	@tests=$$(node tools/report.mjs tests long); \
 		packages=$$(node tools/report.mjs packages long | grep -vxF "$$(go list $(RACE))"); \
 		$(call go_test,long,-count=1 -run "$$tests" $$packages)
-	@$(say) 'long web tests'
+
+.PHONY: test-large
+test-large: tools $(WEB_MODULES) ## All cases and seeds of the tests that `make check` samples, after `make check`
+	@$(say) 'large Go tests'
+	@tests=$$(node tools/report.mjs tests large); packages=$$(node tools/report.mjs packages large); \
+		$(call go_test,large,-count=1 -timeout 60m -run "$$tests" $$packages)
+	@$(say) 'large web tests'
 	@npm run --prefix web --silent test:long
 
 # A test fetches or builds the programs that it needs.

@@ -234,7 +234,7 @@ func TestEachValueChangedStillMakesAGoodRelease(t *testing.T) {
 	t.Run("each", func(t *testing.T) {
 		for _, chart := range chartFolders(t) {
 			before := immutable(t, rendered(t, install{chart: chart}))
-			for _, f := range flips(t, chart) {
+			for _, f := range testenv.Sample(t, flips(t, chart), 4) {
 				t.Run(f.chart+"/"+f.String(), func(t *testing.T) {
 					t.Parallel()
 					r := rendered(t, install{chart: chart, values: f.values()})
@@ -250,7 +250,7 @@ func TestEachValueChangedStillMakesAGoodRelease(t *testing.T) {
 				})
 			}
 		}
-		for _, set := range together(t) {
+		for _, set := range testenv.Sample(t, together(t), 4) {
 			t.Run("in the umbrella/"+sentence(set), func(t *testing.T) {
 				t.Parallel()
 				if set[0].renames() {

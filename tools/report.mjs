@@ -6,7 +6,7 @@
 //   failures RUN   prints each failed Go test of a run in a few lines, with the command that runs it alone
 //   stories        prints each failed story in Chromium in the same way
 //   tests TIER     prints a pattern for `go test -run` with the tests of a tier: `long` are those that -short
-//                  skipped or made smaller, and `timed` those that have a time limit
+//                  skipped, `large` those that ran in a small form, and `timed` those that have a time limit
 //   packages TIER  prints their packages
 //   times          prints the duration of each step, and the ten slowest Go packages
 import { existsSync, readFileSync } from 'node:fs'
@@ -76,6 +76,9 @@ const escapePattern = (text) => text.replace(/[^\w/-]/gu, '.')
 /** The flags with which a run's tests exist and fail. @param {string} run */
 const flagsOf = (run) => ({ short: '-short ', race: '-race ' })[run] ?? ''
 
+/** @param {string} run */
+const variablesOf = (run) => ({ limits: 'TIME_LIMITS=1 ', long: 'SAMPLED=1 ', race: 'SAMPLED=1 ' })[run] ?? ''
+
 /** Leaves out the tests and packages that failed only because one inside them did. @param {string} run */
 function goFailures(run) {
   const all = events(run)
@@ -92,8 +95,7 @@ function goFailures(run) {
     const messages = output.filter((line) => /^\s*\S+\.go:\d+:/.test(line))
     const folder = one.Package.replace('noteworks.dev', '.')
     const only = one.Test ? `-run ${escapePattern(one.Test)}` : ''
-    const limits = run === 'limits' ? 'TIME_LIMITS=1 ' : ''
-    const command = `make test-go ${limits}PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
+    const command = `make test-go ${variablesOf(run)}PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
     return failure(one.Test ?? folder, [...panics, ...messages], command)
   })
 }

@@ -113,7 +113,7 @@ func (a *attacked) attempts() (all []attempt) {
 	return all
 }
 
-// someAttempts is attempts for exhaustive tests: under -short, it returns a sample.
+// someAttempts is attempts for exhaustive tests: `make check` gets a sample.
 func (a *attacked) someAttempts() []attempt {
 	a.t.Helper()
 	return testenv.Sample(a.t, a.attempts(), 13)

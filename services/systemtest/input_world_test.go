@@ -10,9 +10,11 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
+	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
@@ -52,7 +54,7 @@ func (s *settings) around(launch launcher) launcher {
 	return func(ctx context.Context, service string, given map[string]string) (func(context.Context) error, error) {
 		given = maps.Clone(given)
 		if service == "user" {
-			given["ACCESS_TOKEN_LIFE"] = "9m" // one token serves a whole test, also on a busy machine
+			given["ACCESS_TOKEN_LIFE"] = "9m" // a socket lasts as long
 		}
 		if service == "user" && s.issuer != "" {
 			given["OIDC_ISSUER"], given["OIDC_CLIENT_ID"], given["OIDC_CLIENT_SECRET"] = s.issuer, oidctest.ClientID, oidctest.ClientSecret
@@ -105,7 +107,23 @@ func attack(t *testing.T) *attacked {
 	a.waitForAll(live)
 	a.kid, a.key = a.signingKey()
 	a.remember()
+	go a.keepSignedIn(t.Context())
 	return a
+}
+
+// keepSignedIn renews the access tokens as the app does, since a slow machine needs longer than they last.
+func (a *attacked) keepSignedIn(ctx context.Context) {
+	browsers := []*client.Client{a.bob, a.mallory}
+	for _, w := range a.ways {
+		if w.how != byToken {
+			browsers = append(browsers, w.Client)
+		}
+	}
+	for retry.Wait(ctx, 4*time.Minute) {
+		for _, c := range browsers {
+			_ = c.Refresh(ctx) // the test may have ended the session
+		}
+	}
 }
 
 // furniture is one object of each kind in a workspace, and the ways to them.

@@ -31,6 +31,7 @@ func TestEveryWayToReadFollowsTheRulesOfTrees(t *testing.T) {
 					g.step()
 				}
 				g.compare()
+				g.connect()
 			}
 			for _, rare := range []string{"cycle", "parent-trashed", "not-nested", "role-too-low", "not-found", "another owner", "hidden parent"} {
 				if seed == 0 && rounds > 1 && g.met[rare] == 0 {
@@ -73,10 +74,20 @@ func newGarden(w *world, seed uint64) *garden {
 	w.tell(admin, http.MethodPut, noteAt(g.probes["everybody"], "/groups/everybody"), map[string]string{"role": "viewer"})
 	for _, c := range g.people {
 		g.await(c, "everybody", true)
-		go g.listen(c.User().ID, w.watch(c, ""))
 	}
 	g.people = append(g.people, admin) // only for groups
+	g.connect()
 	return g
+}
+
+// connect renews everybody's access token and socket: all rounds together can take longer than those last.
+func (g *garden) connect() {
+	for _, c := range g.people {
+		g.must(c.Refresh(g.ctx()))
+	}
+	for _, c := range g.gardeners() {
+		go g.listen(c.User().ID, g.watch(c, ""))
+	}
 }
 
 func noteAt(id string, more ...string) string { return "/api/v1/notes/" + id + strings.Join(more, "") }

@@ -41,6 +41,9 @@ func TestPeopleTypeTenTimesWhatTheStreamHoldsAndOthersMissNothing(t *testing.T) 
 		d.work(4 * streamful)
 		d.requireAllFoundAndStoresBounded()
 	})
+	if isSample := testenv.Size(t, true, false); isSample {
+		return
+	}
 	t.Run("three NATS servers", func(t *testing.T) {
 		t.Parallel()
 		url := natstest.StartCluster(t, 3)[0].ClientURL()

@@ -1,6 +1,7 @@
 package systemtest
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -21,7 +22,7 @@ import (
 //nolint:gochecknoglobals // flags are parsed before tests run
 var (
 	yearSeeds = flag.String("year-seeds", "2", "the seeds of the simulated year, separated by blanks")
-	yearDays  = flag.Int("year-days", 90, "how many days it lasts")
+	yearDays  = flag.Int("year-days", 0, "how many days it lasts, if not one or three months")
 )
 
 const (
@@ -44,7 +45,8 @@ func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it simulates months")
 	seeds := strings.Fields(*yearSeeds)
-	if len(seeds) == 0 || *yearDays < 1 {
+	days := cmp.Or(*yearDays, testenv.Size(t, 30, 90))
+	if len(seeds) == 0 || days < 1 {
 		t.Fatal("the simulation needs a seed, and at least one day")
 	}
 	for _, word := range seeds {
@@ -55,10 +57,10 @@ func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 		t.Run("seed "+word, func(t *testing.T) {
 			t.Parallel()
 			y := beginYear(t, seed)
-			for y.day < *yearDays {
+			for y.day < days {
 				y.work()
 				y.passNight()
-				if y.day >= y.checked+30 || y.day >= *yearDays {
+				if y.day >= y.checked+30 || y.day >= days {
 					y.checkPromises()
 				}
 			}
@@ -70,7 +72,7 @@ func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 	}
 }
 
-// requireRareEvents keeps the run of `make check` from passing because nothing was there to check.
+// requireRareEvents keeps the run of `make test-large` from passing because nothing was there to check.
 func (y *year) requireRareEvents() {
 	rare := []string{
 		"restart", "drill", "leave", "the trash expires", "a credential expires", "a version is thinned",

@@ -80,6 +80,8 @@ func useEverything(w identified, provider *oidctest.Provider) everything {
 	gwen := w.guest(e.ann, "gwen@example.com", fields{"noteId": e.plan.ID, "role": "commenter"})
 	gus, leo := w.guest(e.ann, "gus@example.com", nil), w.signUp("leo")
 	w.exec("user", `update people set guest_until = now() + interval '1 month' where id = '`+gus.User().ID+`'`)
+	// The reminder of a review would arrive at any minute, and change the answers.
+	w.exec("note", `update verifications set due_at = due_at + interval '1 month' where own(workspace_id)`)
 	w.page(leo, "Diary", "")
 	w.tell(e.ann, http.MethodDelete, userAt(leo, "?successor=", e.bob.User().ID), nil)
 	var scim struct{ Token string }

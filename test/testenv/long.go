@@ -14,15 +14,17 @@ import (
 // besides PostgreSQL and NATS, or why it is slow.
 func Long(t testing.TB, reason string) {
 	t.Helper()
-	if hasLongForm(t) {
+	if testing.Short() {
+		t.Attr("tier", "long") // for tools/report.mjs
 		t.Skip("a long test: " + reason)
 	}
 }
 
-// Size returns small under -short, and full otherwise.
+// Size returns small under -short or SAMPLED=1, as in `make check`. Otherwise it returns full, as in `make test-large`.
 func Size[T any](t testing.TB, small, full T) T {
 	t.Helper()
-	if hasLongForm(t) {
+	if testing.Short() || os.Getenv("SAMPLED") != "" {
+		t.Attr("tier", "large") // for tools/report.mjs
 		return small
 	}
 	return full
@@ -45,7 +47,7 @@ func Timing(t testing.TB, lenient, strict time.Duration) time.Duration {
 	return lenient
 }
 
-// Sample returns every nth of the cases under -short, and all of them otherwise.
+// Sample returns every nth of the cases where Size is small, and all of them otherwise.
 func Sample[T any](t testing.TB, cases []T, nth int) []T {
 	t.Helper()
 	step := Size(t, nth, 1)
@@ -54,15 +56,4 @@ func Sample[T any](t testing.TB, cases []T, nth int) []T {
 		chosen = append(chosen, cases[i])
 	}
 	return chosen
-}
-
-// hasLongForm reports whether -short is set. If so, it gives t the attribute by which tools/report.mjs
-// finds the tests that `make check` has to run in full.
-func hasLongForm(t testing.TB) bool {
-	t.Helper()
-	if !testing.Short() {
-		return false
-	}
-	t.Attr("tier", "long")
-	return true
 }

@@ -59,7 +59,7 @@ func TestEachStageOfMakeCheckIsAJobOnGitHub(t *testing.T) {
 // shortRun is what `go test -short -json` reports for a short test, one with a small form, and a long subtest.
 const shortRun = `{"Action":"pass","Package":"a","Test":"TestShort"}
 {"Action":"attr","Package":"a","Test":"TestShort","Key":"tier","Value":"timed"}
-{"Action":"attr","Package":"a","Test":"TestSampled","Key":"tier","Value":"long"}
+{"Action":"attr","Package":"a","Test":"TestSampled","Key":"tier","Value":"large"}
 {"Action":"pass","Package":"a","Test":"TestSampled"}
 {"Action":"attr","Package":"b","Test":"TestForms/bucket","Key":"tier","Value":"long"}
 {"Action":"skip","Package":"b","Test":"TestForms/bucket"}
@@ -71,6 +71,8 @@ func report(t *testing.T, short, command string) (string, error) {
 	t.Helper()
 	reports := t.TempDir()
 	write(t, filepath.Join(reports, "short.json"), short)
+	write(t, filepath.Join(reports, "long.json"), "")
+	write(t, filepath.Join(reports, "race.json"), "")
 	write(t, filepath.Join(reports, "web.json"), `{"numPassedTests":5,"testResults":[]}`)
 	return run(t, reports, "", "node", strings.Fields("tools/report.mjs "+command)...)
 }
@@ -82,12 +84,14 @@ func write(t *testing.T, path, text string) {
 	}
 }
 
-func TestTheLongRunHasEveryTestThatTheShortOneSkippedOrSampled(t *testing.T) {
+func TestALaterRunHasEveryTestThatTheShortOneSkippedOrSampled(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]string{
-		"tests long":    "^(TestSampled|TestForms)$\n",
-		"packages long": "a\nb\n",
-		"count":         "8 passed, 0 failed, 1 skipped\n",
+		"tests long":     "^(TestForms)$\n",
+		"packages long":  "b\n",
+		"tests large":    "^(TestSampled)$\n",
+		"packages large": "a\n",
+		"count":          "8 passed, 0 failed, 1 skipped\n",
 	} {
 		if out, err := report(t, shortRun, command); err != nil || out != want {
 			t.Errorf("%s: %q, %v; want %q", command, out, err, want)

@@ -16,6 +16,7 @@ import (
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/platformtest"
 	"noteworks.dev/operator/internal/route"
+	"noteworks.dev/test/testenv"
 )
 
 var errFault = errors.New("injected fault")
@@ -169,14 +170,22 @@ func (f *faultAt) around(call string, do func() error) error {
 
 func TestWhateverFailsAtWhateverCallTheEndIsTheSame(t *testing.T) {
 	t.Parallel()
+	faults := []struct {
+		name         string
+		done, killed bool
+	}{
+		{name: "fails"},
+		{name: "succeeds unheard", done: true},
+		{name: "is the last of the process", done: true, killed: true},
+		{name: "is never made by the process", killed: true},
+	}
+	step := testenv.Size(t, len(faults), 1) // in a sample, each call still has one of the faults
 	for name, s := range stories() {
-		for fault, kind := range map[string]struct{ done, killed bool }{
-			"fails": {}, "succeeds unheard": {done: true}, "is the last of the process": {done: true, killed: true}, "is never made by the process": {killed: true},
-		} {
-			t.Run(name+", where a call "+fault, func(t *testing.T) {
+		for i, fault := range faults {
+			t.Run(name+", where a call "+fault.name, func(t *testing.T) {
 				t.Parallel()
-				for n := 1; ; n++ {
-					f := &faultAt{n: n, done: kind.done, killed: kind.killed}
+				for n := 1 + i%step; ; n += step {
+					f := &faultAt{n: n, done: fault.done, killed: fault.killed}
 					if !t.Run(fmt.Sprintf("the %d.", n), func(t *testing.T) { s.with(t, f) }) || f.hit == "" {
 						return
 					}

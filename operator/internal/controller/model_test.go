@@ -22,6 +22,7 @@ import (
 	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/services/noteworks/retention"
+	"noteworks.dev/test/testenv"
 )
 
 // model knows what a workspace must have, whatever happens to it.
@@ -65,7 +66,7 @@ func TestNoSequenceOfAccidentsPassesOffOtherNotesOrLosesTheLastArchive(t *testin
 			}
 			accidents := m.accidents()
 			names := slices.Sorted(maps.Keys(accidents))
-			for range 40 {
+			for range testenv.Size(t, 12, 40) {
 				name := names[m.random.IntN(len(names))]
 				t.Log(name)
 				accidents[name]()

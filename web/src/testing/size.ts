@@ -1,6 +1,6 @@
 /**
- * How many cases an exhaustive test tries: few in `make test`, and all in `make check`, which runs every
- * test file that imports this one again.
+ * How many cases an exhaustive test tries: few in `make test`, and all in `make test-large`, which runs
+ * every test file that imports this one again.
  */
 export function size(small: number, full: number): number {
   return process.env.LONG ? full : small
