@@ -1127,6 +1127,22 @@ begin
 end
 $$;
 
+-- retirement_of as the JSON of note.Retirement, with the titles that the person may read.
+CREATE FUNCTION public.retirement_json(note uuid, person uuid) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+begin
+	return (select json_build_object('at', r.retired_at, 'by', r.retired_by,
+		'byName', coalesce((select p.name from people p where own(p.workspace_id) and p.id = r.retired_by), ''),
+		'inherited', r.note_id <> note,
+		'above', (select json_build_object('id', r.note_id, 'title', title)
+			from title_for(nullif(r.note_id, note), person)),
+		'replacement', (select json_build_object('id', r.replacement_id, 'title', title)
+			from title_for(nullif(r.replacement_id, note), person)))
+	from retirement_of(note) r);
+end $$;
+
 -- Who reviews a note: the named person while they are active and can edit it, and otherwise the owner.
 CREATE FUNCTION public.reviewer_of(note uuid, named uuid) RETURNS TABLE(id uuid)
     LANGUAGE sql STABLE
@@ -1288,6 +1304,15 @@ CREATE FUNCTION public.task_at(note uuid, line_number integer, person uuid) RETU
           OFFSET 0) n
   OFFSET 0;
 END;
+
+-- verification_of, for a statement that rarely needs it.
+CREATE FUNCTION public.verification_json(note uuid) RETURNS json
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+begin
+	return (select verification from verification_of(note));
+end $$;
 
 -- The verification of a note as the JSON of note.Verification. It rests while the note is retired.
 CREATE FUNCTION public.verification_of(note uuid) RETURNS TABLE(verification json)

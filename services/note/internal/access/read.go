@@ -31,37 +31,26 @@ func NoteFields(n *note.Note) []any {
 	}
 }
 
-// ViewColumns returns the columns that ViewFields reads: how a person sees the note n.
+// ViewColumns returns the columns that ViewFields reads: how a person sees the note n. They need ViewTables. Each
+// subquery costs time at each save, also if it is skipped, so those that few notes need are in functions.
 func ViewColumns(person string) string {
-	mark := func(column string) string {
-		return `(select mark.` + column + ` from note_marks mark
-			where own(mark.workspace_id) and mark.note_id = n.id and mark.person_id = ` + person + `)`
-	}
-	place := func(column string) string {
-		return `(select ` + column + ` from places here where own(here.workspace_id) and here.note_id = n.id)`
-	}
-	return person + `::uuid, ` + Role("n.id", person) + `, coalesce(` + mark("pinned") + `, false), coalesce(` + mark("archived") + `, false),
-	greatest(` + mark("changed_at") + `,
-		(select place.roles_changed_at from places place where own(place.workspace_id) and place.note_id = n.id),
+	return person + `::uuid, ` + Role("n.id", person) + `, coalesce(mark.pinned, false), coalesce(mark.archived, false),
+	greatest(mark.changed_at, here.roles_changed_at,
 		(select max(ms.changed_at) from memberships ms where own(ms.workspace_id) and ms.person_id = ` + person + `)),
 	` + directory.Name("n.owner_id") + `, ` + directory.Name("n.updated_by") + `, ` + directory.Name(person) + `, ` + directory.Name(author) + `,
-	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `, ` + place(`here.draft`) + `,
-	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
+	here.parent_id is not null, here.restricted, here.draft,
+	case when here.parent_id is not null and ` + Shown("here.parent_id", person) + ` then here.parent_id end,
 	(select * from has_children(n.id, n.trashed_at is not null, ` + person + `)),
-	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false),
-	` + place(`here.locked`) + `, (select * from verification_of(n.id)), ` + retirement(person)
+	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false), here.locked,
+	(select verification_json(n.id) from verifications v where own(v.workspace_id) and v.note_id = n.id),
+	(select retirement_json(n.id, ` + person + `) from retirement_of(n.id))`
 }
 
-// retirement returns the JSON of the note.Retirement of n, or null.
-func retirement(person string) string {
-	ref := func(id string) string {
-		return `(select json_build_object('id', ` + id + `, 'title', title) from title_for(` + id + `, ` + person + `))`
-	}
-	return `(select json_build_object('at', r.retired_at, 'by', r.retired_by,
-		'byName', ` + directory.Name("r.retired_by") + `, 'inherited', r.note_id <> n.id,
-		'above', ` + ref("nullif(r.note_id, n.id)") + `,
-		'replacement', ` + ref("nullif(r.replacement_id, n.id)") + `)
-	from retirement_of(n.id) r)`
+// ViewTables returns the joins that follow the note n for ViewColumns.
+func ViewTables(person string) string {
+	return ` left join lateral (select * from places where own(workspace_id) and note_id = n.id offset 0) here on true
+	left join lateral (select * from note_marks
+		where own(workspace_id) and note_id = n.id and person_id = ` + person + ` offset 0) mark on true`
 }
 
 // ViewFields returns where to scan ViewColumns.
@@ -117,7 +106,7 @@ func selectNote(body string) string {
 	return `select ` + NoteColumns(body) + `, ` + ViewColumns("wanted.person") + `
 from (select $1::uuid as id, $2::uuid as person offset 0) wanted, lateral (
 	select * from notes n where own(n.workspace_id) and n.id = wanted.id and ` + Sees("wanted.id", "wanted.person") + `
-	offset 0) n`
+	offset 0) n` + ViewTables("wanted.person")
 }
 
 func read(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act, body string) (note.Access, error) {

@@ -89,7 +89,8 @@ func selectItems() string {
 	return `-- SELECT notes
 select ` + access.NoteColumns(beginning) + `, ` + access.ViewColumns(":'person'") + `, ` + access.IsShared("n.id") + `
 from unnest((select :'ids'::uuid[])) with ordinality page (id, at),
-	lateral (select * from notes where own(workspace_id) and id = page.id offset 0) n order by page.at`
+	lateral (select * from notes where own(workspace_id) and id = page.id offset 0) n
+	` + access.ViewTables(":'person'") + ` order by page.at`
 }
 
 // Read returns notes in this order, without those that the person has lost a moment ago. excerpt gets each

@@ -41,7 +41,8 @@ from unnest($1::uuid[], $2::text[], $3::int[]) with ordinality as i (id, people,
 	// readForViewer adds the names and marks for the response.
 	readForViewer = roleColumns + `, n.*
 from unnest($1::uuid[], $2::text[], $3::uuid[]) with ordinality as i (id, people, person, at), lateral (
-	select ` + access.ViewColumns("i.person") + ` from notes n where own(n.workspace_id) and n.id = i.id offset 0
+	select ` + access.ViewColumns("i.person") + `
+	from (select * from notes where own(workspace_id) and id = i.id) n` + access.ViewTables("i.person") + ` offset 0
 ) n`
 )
 
