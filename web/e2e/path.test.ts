@@ -43,7 +43,8 @@ it('people write together below a path, follow links there, and start the app wi
   await ann.isIn()
   await page.context().setOffline(true)
   await page.goto('./')
-  await ann.isIn()
+  await page.locator('[data-test=home]').getByRole('link', { name: 'Plan' }).click()
+  await page.getByText('One. Two.').last().waitFor()
 })
 
 it('a person who writes more than the proxy accepts learns which proxy it is, and keeps the text', async () => {
