@@ -7,7 +7,7 @@ export const embedTitle = 'embed'
 export const frameAttributes = (address: string) => ({
   sandbox: 'allow-scripts allow-same-origin allow-forms allow-popups allow-presentation',
   allow: 'fullscreen; encrypted-media; picture-in-picture',
-  referrerpolicy: 'strict-origin', // YouTube plays nothing without it
+  referrerpolicy: 'strict-origin' as const, // YouTube plays nothing without it
   title: t('embed.title', { host: new URL(address).host }),
   src: address,
 })
