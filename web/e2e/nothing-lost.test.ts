@@ -1,6 +1,7 @@
 import type { Route } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { ask, tokenOf } from './command'
+import { readingOf } from './reading'
 import { eventually, type Person, sharedBrowser } from './world'
 
 const { signedUp } = sharedBrowser()
@@ -66,20 +67,6 @@ const offline = async (person: Person, yes: boolean) => {
   person.mayComplain(/ERR_INTERNET_DISCONNECTED|ERR_NETWORK|ERR_FAILED|WebSocket connection/) // ERR_FAILED: the service worker could not fetch it
   await person.page.context().setOffline(yes)
 }
-
-/** What a person has read and the device keeps, as JSON. */
-const readingOf = ({ page }: Person) =>
-  page.evaluate(async () => {
-    if (!(await indexedDB.databases()).some(({ name }) => name === 'noteworks-read')) return ''
-    return new Promise<string>((resolve, reject) => {
-      const opening = indexedDB.open('noteworks-read')
-      opening.onerror = () => reject(opening.error)
-      opening.onsuccess = () => {
-        const found = opening.result.transaction('queries').objectStore('queries').getAll()
-        found.onsuccess = () => resolve(JSON.stringify(found.result))
-      }
-    })
-  })
 
 /** The drafts on a person's device, as JSON. */
 const draftsOf = ({ page }: Person) =>

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startBelow } from './nginx'
+import { readingOf } from './reading'
 import { eventually, newAccount, sharedBrowser } from './world'
 
 const { at } = sharedBrowser()
@@ -39,8 +40,10 @@ it('people write together below a path, follow links there, and start the app wi
   expect(await page.getByRole('article').getByRole('link', { name: 'Target' }).getAttribute('href')).toBe(target.pathname)
   ann.mayComplain(/ERR_INTERNET_DISCONNECTED|ERR_NETWORK|ERR_FAILED|WebSocket connection/)
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(`${own.stack.url}/`)
+  await eventually(async () => expect(await readingOf(ann)).toContain('One. Two. [Target]'))
   await page.goto('./')
   await ann.isIn()
+  await eventually(async () => expect(await readingOf(ann)).toMatch(/queryKey\W+notes/))
   await page.context().setOffline(true)
   await page.goto('./')
   await page.locator('[data-test=home]').getByRole('link', { name: 'Plan' }).click()
