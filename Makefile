@@ -248,7 +248,7 @@ test-large: tools $(WEB_MODULES) ## All cases and seeds of the tests that `make 
 	@tests=$$(node tools/report.mjs tests large); packages=$$(node tools/report.mjs packages large); \
 		$(call go_test,large,-count=1 -timeout 60m -run "$$tests" $$packages)
 	@$(say) 'large web tests'
-	@npm run --prefix web --silent test:long
+	@npm run --prefix web --silent test:large
 
 # A test fetches or builds the programs that it needs.
 .PHONY: test-go

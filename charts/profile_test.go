@@ -65,7 +65,7 @@ func installs(t *testing.T) map[string]install {
 	return found
 }
 
-// someInstalls is installs for tests that render each several times: under -short, it returns a sample.
+// someInstalls is installs for tests that render each several times: `make check` gets a sample.
 func someInstalls(t *testing.T) map[string]install {
 	t.Helper()
 	all, some := installs(t), map[string]install{}

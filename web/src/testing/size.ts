@@ -3,5 +3,5 @@
  * every test file that imports this one again.
  */
 export function size(small: number, full: number): number {
-  return process.env.LONG ? full : small
+  return process.env.LARGE ? full : small
 }
