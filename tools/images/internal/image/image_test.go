@@ -207,10 +207,17 @@ func TestACompilerErrorIsReturned(t *testing.T) {
 
 func TestAnImageAboveTheLimitIsAnErrorAndNotWritten(t *testing.T) {
 	t.Parallel()
-	root := repository(t, fixture())
-	output, err := run(t.Context(), root, "-limit", "0", "-arch", "amd64")
-	if err == nil || !strings.Contains(err.Error(), "user for amd64 has") || !strings.Contains(err.Error(), "gateway for amd64 has") {
-		t.Errorf("error %v", err)
+	files := fixture()
+	files["operator/main.go"] = files["services/gateway/main.go"]
+	root := repository(t, files)
+	output, err := run(t.Context(), root, "-limit", "0", "-arch", "amd64", "-images", "user,gateway,operator")
+	if err == nil {
+		t.Fatal("no error")
+	}
+	for name, above := range map[string]bool{"user": true, "operator": true, "gateway": false} { // it has an allowance
+		if strings.Contains(err.Error(), name+" for amd64 has") != above {
+			t.Errorf("%s: error %v", name, err)
+		}
 	}
 	if !strings.Contains(output, "COMPRESSED") || !strings.Contains(output, "sha256:") {
 		t.Errorf("the table is missing:\n%s", output)
