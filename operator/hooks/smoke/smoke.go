@@ -48,6 +48,7 @@ func Run(ctx context.Context, getenv func(string) string, out io.Writer) error {
 			Owner:          v1alpha1.Owner{Email: "owner@helm-test.example"},
 			Access:         v1alpha1.Access{SignUp: v1alpha1.SignUpClosed},
 			SignIn:         v1alpha1.SignIn{Password: v1alpha1.PasswordEnabled},
+			Backup:         &v1alpha1.Backup{}, // none, since it would outlive the workspace
 			DeletionPolicy: v1alpha1.DeletionDelete,
 		},
 	}
