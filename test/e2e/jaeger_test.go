@@ -21,6 +21,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
+	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/test/trace"
 )
 
@@ -157,6 +158,7 @@ func (s otlpSpan) span(service string) trace.Span {
 func TestJaegerFindsANoteByItsIDAndHasNoTracesOfPolls(t *testing.T) {
 	m := thePlatform(t).team(t)
 	w := sample(t, m.root, "shared.yaml", newSlug("acme"))
+	w.Spec.Backup = &v1alpha1.Backup{} // the first backup would begin at once, and has traces
 	m.apply(t, w)
 	m.ready(t, w, 20*time.Second)
 	ann, note, share := m.mainJob(t, w)
