@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
@@ -332,14 +334,17 @@ func TestAnExportHasAFolderForTheChildrenOfEachNote(t *testing.T) {
 // grows adds so many notes below one, in levels of this width.
 func (w *world) grows(below noterest.Note, count, width int) {
 	w.t.Helper()
+	ids := []string{below.Id}
+	for range count {
+		ids = append(ids, uuid.Must(uuid.NewV7()).String())
+	}
 	w.db.Exec(w.t, `
-with ids as materialized (select array[$2::uuid] || array(select uuidv7() from generate_series(1, $3::int)) as id),
-new as materialized (select u.id, u.i - 1 as i from ids, unnest(ids.id) with ordinality u (id, i)),
+with new as materialized (select id, i - 1 as i from unnest($3::uuid[]) with ordinality u (id, i)),
 n as (insert into notes (workspace_id, id, owner_id, title, body, tags, version, created_at, updated_at, updated_by)
 	select $1, id, $5, 'Page ' || i, repeat('Some words. ', 100), '[]', 1, now(), now(), $5 from new where i > 0)
 insert into places (workspace_id, note_id, scope_id, parent_id, position)
 select $1, new.id, (select scope_id from places where note_id = $2), parent.id, new.i from new join new parent on parent.i = (new.i - 1) / $4 where new.i > 0`,
-		w.workspace, below.Id, count, width, below.Owner.Id)
+		w.workspace, below.Id, ids, width, below.Owner.Id)
 }
 
 // What people do with a branch of 10,000 notes, and with a note that has 5,000 children, among 100,000 others.
